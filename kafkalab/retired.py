@@ -47,7 +47,7 @@ class AnsweredRequest(NamedTuple):
 
 
 def last_requests(connection: ConnectionLevel) -> bytes:
-    """Serialize a connection's most recent requests for :func:`unpack_requests`. There are no requests if request capture is off."""
+    """Serialize a connection's most recent requests for :func:`unpack_requests`. The result is empty if request capture is off."""
     return b"".join(
         _PACKED.pack(row.api_key, row.version, row.at_ms, row.latency_ms, row.request_size, row.response_size, row.error_code)
         for row in _captured_requests(connection)[-REQUESTS_KEPT_MAX:]

@@ -64,7 +64,7 @@ def read_number(text: str) -> Amount | None:
 def read_size(text: str, *, kilo: int = 1000) -> Amount | None:
     """Parse a byte size or a count, such as 1500, 1.5k, 10 MB or 1 GiB.
 
-    :param kilo: the base of k, M, G and T. The base of Ki, Mi, Gi and Ti is always 1024.
+    :param kilo: the multiplier between the units k, M, G and T. For Ki, Mi, Gi and Ti, it is always 1024.
     """
     if is_integer(text):
         return parse_integer(text)
@@ -116,7 +116,9 @@ def parse_integer(text: str) -> int:
 
 
 def parse_size(text: str) -> int:
-    """Parse a size to whole bytes. Only a plain integer, such as Kafka's -1 for no limit, may be negative."""
+    """Parse a size and return a whole number of bytes. A negative size must be a plain integer, such as the -1 that Kafka uses for no
+    limit.
+    """
     if is_integer(text):
         return parse_integer(text)
     size = read_size(text)

@@ -305,7 +305,7 @@ def is_expected(api_key: int, error: str) -> bool:
 
 
 def is_passing(given: GivenError) -> bool:
-    """Whether an error is a brief side effect of a leader change. Healthy clients also receive such errors."""
+    """Whether an error is transient and caused by a leader change. Healthy clients also receive such errors."""
     has_lasted = given.times >= LASTING_TIMES_MIN and given.last_ms - given.first_ms >= LASTING_MS_MIN
     return _entry_of(given).advice == _FOLLOWS_METADATA and not has_lasted
 

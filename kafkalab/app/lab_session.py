@@ -24,7 +24,8 @@ class LabSession(Session):
     clusters.
     """
 
-    _lab_ended = Signal(object)  # Signal(str) would drop the reason's translation template.
+    # Use object rather than str, because Qt would convert the reason to a plain string that cannot be translated.
+    _lab_ended = Signal(object)
 
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings, lab: RunningLab) -> None:
         cluster, host, reader = ClusterModel(), LabMirror(lab), DeferredReader()

@@ -41,7 +41,8 @@ class LessonWindow(QObject):
     """
 
     _view_received = Signal(object)  # LessonView
-    _cluster_ended = Signal(object)  # Signal(str) would drop the reason's translation template.
+    # Use object rather than str, because Qt would convert the reason to a plain string that cannot be translated.
+    _cluster_ended = Signal(object)
 
     def __init__(self, entry: LessonEntry, lesson: Lesson, replaced: MainWindow, process: ChildProcess | None) -> None:
         super().__init__()
@@ -123,7 +124,7 @@ class LessonWindow(QObject):
                 self._clear_setup_history()
             self.guide.show_view(view)
             if view.phase is not Phase.PREPARING:
-                # Start the record reader process now, so that its startup does not delay the first step or the first record table.
+                # Start the record reader process now, so that the first lesson step and the first record table do not have to wait for it.
                 RecordReader.of(self.window.context).start()
 
     def _clear_setup_history(self) -> None:

@@ -110,7 +110,7 @@ class LessonHost(QObject):
         self._end(ended)
 
     def wait_until_removed(self) -> None:
-        """Wait until the clusters of all closed lessons have been removed."""
+        """Wait until the temporary clusters for all closed lessons have been deleted."""
         for ending in self._endings:
             ending.join()
 

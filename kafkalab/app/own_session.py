@@ -43,7 +43,7 @@ GOODBYE_TIMEOUT_S: Final = 2.0
 
 
 def _find_kafka_node(folder: Path) -> ClusterPlan | None:
-    """The Apache Kafka node in this directory, if any. The metadata reader is imported only if there is such a node."""
+    """Return the Apache Kafka node whose data is in this directory, if any. The metadata reader is imported only if a node is found."""
     known = remembered_plan(folder)
     if not is_of_kafka(folder) or (known is not None and not known.is_left_by_kafka):
         return None
@@ -55,7 +55,8 @@ def _find_kafka_node(folder: Path) -> ClusterPlan | None:
 class DesktopApp(Session):
     """Starts the cluster and the demo traffic, and offers a retry if the start fails."""
 
-    _cluster_ended = Signal(object)  # Signal(str) would drop the reason's translation template.
+    # Use object rather than str, because Qt would convert the reason to a plain string that cannot be translated.
+    _cluster_ended = Signal(object)
 
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings, process: ChildProcess | None = None) -> None:
         options, reader, cluster = switcher.current.options, DeferredReader(), ClusterModel()

@@ -1,4 +1,4 @@
-"""The file locations of the desktop app."""
+"""The paths where the desktop app stores its files."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def default_data_dir() -> Path:
 
 
 def with_folder(options: ClusterOptions) -> ClusterOptions:
-    """Fill in the default data directory for the cluster's mode, if the options specify none."""
+    """If the options do not specify a data directory, set it to the default for the cluster's mode."""
     return replace(options, data_dir=folder_for(options, default_data_dir()))
 
 

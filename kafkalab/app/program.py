@@ -75,7 +75,7 @@ class _Application:
         return 0
 
     async def _run_window(self, session: Session) -> None:
-        """Run a session, followed by any replacement sessions, until the user closes the window."""
+        """Run a session until the user closes the window, starting a new session each time the user switches clusters."""
         while (switch := await session.run()) is not None:
             self._sessions.remove(session)
             # Keep the old window open until the new window covers it.
@@ -96,7 +96,7 @@ class _Application:
         """Bring a cluster's window to the front, or open an additional window for the cluster."""
         for session in self._sessions:
             current = session.switcher.current
-            # For labs, compare the whole entry, because a restarted lab has the same key but a different start time.
+            # For a lab, compare the whole entry rather than just its key. A restarted lab keeps its key, but has a different start time.
             if current == entry or (current.key == entry.key and not is_lab(entry)):
                 session.window.come_to_front()
                 return

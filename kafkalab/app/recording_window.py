@@ -54,9 +54,11 @@ class _RecordedHost(ForwardedCommands):
 class RecordingWindow(QObject):
     """A window that shows a recording at a given point in time.
 
-    If loading is slow, the window opens first and jumps to that time later. It does not jump if the user has already navigated elsewhere.
+    If the recording is slow to load, the window opens immediately and seeks to the requested time later, unless the user has already
+    navigated elsewhere.
 
-    :param at_ms: the time to show. The default is, in order of preference, the recorded failure, a scenario's first step, or the end.
+    :param at_ms: the time to show. Defaults to the recorded failure if there is one, then to the first scenario step, and finally to the
+        end of the recording.
     """
 
     closed = Signal()

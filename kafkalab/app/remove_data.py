@@ -1,4 +1,6 @@
-"""Deletes the app's clusters. On request, the Windows uninstaller runs this before removing the app's files."""
+"""Deletes the app's clusters. If the user chooses to remove their data, the Windows uninstaller runs this module before removing the app's
+files.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +11,7 @@ from kafkalab.app.places import library_beside, settings_path
 from kafkalab.control.discovery import remove_unused_directory
 
 CONSENT: Final = "--delete-clusters"
-"""Without this argument nothing is deleted."""
+"""The command-line argument that confirms the deletion. Nothing is deleted without it."""
 
 
 def main(arguments: list[str]) -> int:

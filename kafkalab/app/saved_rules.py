@@ -1,4 +1,4 @@
-"""Saves the fault rules of the app's own cluster. When the cluster restarts, the rules are restored but left disabled."""
+"""Saves the fault rules for a cluster that the app runs. When the cluster restarts, the rules are restored but left disabled."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from kafkalab.ui.bridge.command_gateway import CommandResult
 
 
 class SavedRules(QObject):
-    """Persists a cluster's fault rules in the saved items, as a list of ``add_rule`` arguments. This object has the same lifetime as the
-    session.
+    """Stores a cluster's fault rules with the user's other saved items, as a list of ``add_rule`` arguments. This object has the same
+    lifetime as the session.
     """
 
     def __init__(self, session: DesktopApp) -> None:
@@ -44,7 +44,8 @@ class SavedRules(QObject):
 
     def _save(self) -> None:
         if self._session.host.may_start:
-            # The cluster's process has died. Its rules are gone from the model even though the user did not remove them, so stop saving.
+            # Stop saving, because the cluster process has died. Its rules have disappeared from the model, but the user did not delete
+            # them.
             self._stop_saving()
         rules = [state.rule for state in self._session.cluster.rules]
         if self._is_saving and rules != self._rules:

@@ -102,7 +102,7 @@ class Session(QObject):
             part.deleteLater()
 
     def _begin(self) -> None:
-        """Start or attach the cluster in the background."""
+        """Start the cluster, or attach to it, in the background."""
         raise NotImplementedError
 
     def _end_all(self) -> None:
@@ -110,13 +110,15 @@ class Session(QObject):
         raise NotImplementedError
 
     def _kill_all(self) -> None:
-        """Force a slow shutdown in :meth:`_end_all` to finish. Sessions that always close quickly do not need this method."""
+        """Force :meth:`_end_all` to finish when the shutdown is taking too long. Sessions that always close quickly do not need to override
+        this method.
+        """
 
     def _opened(self) -> None:
         """Remember the cluster's location and options, now that it has opened successfully."""
         if self._closing is not None:
             return
-        # Start the record reader process now, so that its startup does not delay the first page of records.
+        # Start the record reader process now, so that the first page of records loads without waiting for it.
         RecordReader.of(self.window.context).start()
         library, entry = self.switcher.library, self.switcher.current
         self.window.context.jobs.start(

@@ -159,8 +159,8 @@ def audit(
     files = {path: form for path, form in ((json, as_json), (junit, as_junit)) if path is not None}
     for path in files.keys() - {STANDARD_OUTPUT}:
         _check_replaceable(path)
-    # Write the report files before the audit starts. A bad path then fails early, and a killed audit does not leave the previous report in
-    # place.
+    # Write the report files before the audit starts. This catches an invalid path early, and ensures that a stale report is not left behind
+    # if the audit is killed.
     for path in files.keys() - {STANDARD_OUTPUT}:
         _write(path, "")
     collect_rarely()
@@ -258,7 +258,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
 
 
 def rerun_line(options: Sequence[str], command: Sequence[str], fault: str) -> str:
-    """Build the command line that repeats an audit for one fault, without overwriting the audit's reports."""
+    """Build a command line that reruns the audit for a single fault without overwriting the existing reports."""
     words = ["kafkalab", "audit"]
     remaining = iter(options)
     for word in remaining:

@@ -22,7 +22,7 @@ _DEFINED_BY_FILE: Final = ("brokers", "controllers", "combined", "zookeeper", "s
 
 
 def with_compose(options: ClusterOptions, given: Mapping[str, Any]) -> ClusterOptions:
-    """Add the cluster from the Compose files to the options, and print the report to stderr.
+    """Merge the cluster settings from the Compose files into the options, and print a report of those settings to stderr.
 
     :raises ValueError: if a file is invalid, or an option conflicts with ``--compose``.
     :raises ConfigError: if a config on the command line is invalid.

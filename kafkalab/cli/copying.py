@@ -140,7 +140,9 @@ def _print(lines: Iterable[str]) -> None:
 
 
 class _CopyMeter:
-    """Shows copy progress. On a terminal, it updates a single line. Otherwise, it prints a line for each stage and every few seconds."""
+    """Shows copy progress. On a terminal, a single line is updated in place. Otherwise, a new line is printed every few seconds and
+    whenever the stage changes.
+    """
 
     def __init__(self) -> None:
         self._width, self._stage, self._due_s = 0, "", 0.0

@@ -23,7 +23,7 @@ def no_display(environment: Mapping[str, str]) -> str | None:
 
 def no_qt(error: ImportError) -> str | None:
     """If the error is caused by a missing system library that Qt needs, return instructions for the user. Otherwise, return None."""
-    # When the dynamic loader fails to load an extension module, the error contains the module's unqualified name, such as QtGui.
+    # Match on the "Qt" prefix. When an extension module fails to load, the error contains only its unqualified name, such as QtGui.
     if isinstance(error, ModuleNotFoundError) or not (error.name or "").startswith("Qt"):
         return None
     return f"Qt cannot be loaded: {error}. Install the system package for that library, or run a headless cluster: kafkalab serve"

@@ -19,7 +19,7 @@ from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
 if TYPE_CHECKING:
     from kafkalab.lab.options import ClusterOptions
 
-# The same exit statuses as env, timeout and docker run.
+# These exit statuses follow the convention used by `env`, `timeout` and `docker run`.
 EXIT_NO_CLUSTER: Final = 125
 EXIT_CANNOT_RUN: Final = 126
 EXIT_NOT_FOUND: Final = 127
@@ -99,7 +99,7 @@ def prepare(name: str, given: Given, command: list[str], env: list[str] | None, 
 
 
 def cannot_run(command: Sequence[str], error: OSError) -> str:
-    """Explain why an executable that exists could not be started."""
+    """Explain why an executable was found but could not be started."""
     return f"{command[0]} cannot be run: {error.strerror or error}."
 
 

@@ -46,7 +46,8 @@ def with_settings(
         topics += [topic for topic in container.topics if all(topic.name != other.name for other in topics)]
         options = replace(options, cluster_id=container.cluster_id if options.cluster_id is None else options.cluster_id)
         is_of_container = has_listeners(container.settings) and LISTENERS not in given
-    # Expand variables only in the listener configs. The app saves the other configs, so their variable references must be kept.
+    # Expand variables only in the listener configs. The other configs are saved by the app, and must be saved with their variable
+    # references intact.
     listeners = {key: value for key, value in fill_variables(config).items() if key in LISTENER_KEYS}
     if is_of_container or lacks_listeners(listeners):
         config = with_derived_listeners(config | listeners, host=options.host, advertised_host=options.advertised_host)
@@ -60,7 +61,7 @@ def _warn_unused_log_dirs(config_file: Path) -> None:
 
     This command always creates its own cluster, even if Kafka is already running.
     """
-    # Read only regular files, because a pipe has already been consumed and cannot be read again.
+    # Read only regular files. If the path is a pipe, its contents have already been consumed.
     found = {key: value for key, value, _ in read_properties(config_file)} if config_file.is_file() else {}
     folders = [text.strip() for text in found.get("log.dirs", found.get("log.dir", "")).split(",")]
     if formatted := [text for text in folders if text and os.path.exists(Path(text, META_PROPERTIES_FILE))]:

@@ -1,6 +1,7 @@
 """The main process of the container image: ``kafkalab serve``, configured by the same variables as the ``apache/kafka`` image.
 
-Unlike ``serve --env-file``, it binds the listeners exactly as configured, because the container engine maps the advertised ports.
+Unlike ``serve --env-file``, this entry point binds the listeners exactly as configured, because the container runtime handles the mapping
+to the advertised ports.
 """
 
 from __future__ import annotations
@@ -36,7 +37,7 @@ _NODE_KEYS: Final = ("node.id", "broker.id", "process.roles", "controller.quorum
 
 
 def options_from(environment: Mapping[str, str]) -> ClusterOptions:
-    """Build the options of a cluster from the container's environment variables.
+    """Build the cluster options from the container's environment variables.
 
     :raises ConfigError: if a variable is invalid, or describes a cluster that spans several containers.
     :raises HostError: if the resulting options are invalid.
@@ -88,7 +89,7 @@ def _number(values: Mapping[str, str], name: str) -> int | None:
 
 
 def _nodes(node: Mapping[str, str], brokers: int, on_zookeeper: bool) -> tuple[NodeOptions, ...]:
-    """Return the brokers and a dedicated metadata node. The metadata node keeps running when a test kills a broker."""
+    """Return the brokers, plus a separate node for the cluster metadata so that killing a broker in a test does not take it down."""
     if node.get("process.roles") in ("broker", "controller") or node.get("controller.quorum.voters", "").count("@") > 1:
         raise ConfigError(
             "",
@@ -105,7 +106,9 @@ def _nodes(node: Mapping[str, str], brokers: int, on_zookeeper: bool) -> tuple[N
 
 
 def _with_listeners(settings: Mapping[str, str], host: str) -> dict[str, str]:
-    """Fill in missing client listeners, and drop the inter-node connection configs. Inter-node traffic never leaves the container."""
+    """Add any missing client listeners. Remove the configs for connections between nodes, because that traffic never leaves the
+    container.
+    """
     controller_names = listeners.controller_names(settings)
 
     def client_listeners(key: str) -> list[listeners.Named]:

@@ -37,7 +37,9 @@ def _from_control_api(bootstrap: str) -> dict[str, str]:
 
 
 def _from_environment(bootstrap: str) -> dict[str, str]:
-    """Read the variables that the pytest fixture sets. They describe only the cluster in ``KAFKA_BOOTSTRAP_SERVERS``."""
+    """Read the environment variables set by the pytest fixture. They apply only to the cluster that ``KAFKA_BOOTSTRAP_SERVERS`` points
+    to.
+    """
     if bootstrap != os.environ.get("KAFKA_BOOTSTRAP_SERVERS"):
         return {}
     return {

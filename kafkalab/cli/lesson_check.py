@@ -22,7 +22,7 @@ from kafkalab.simulator.scenarios.stage import Violated
 
 
 def first_errors(entries: Sequence[LessonEntry]) -> list[str]:
-    """The first error in each invalid lesson, including its translations."""
+    """Validate each lesson and its translations, and return the first error for each lesson that is invalid."""
     mistakes = []
     for entry in entries:
         try:

@@ -148,7 +148,7 @@ def _read_lines(lines: Iterable[str], typed: queue.SimpleQueue[str]) -> None:
 
 
 def _clean_input(line: str) -> str:
-    """Clean up the learner's input by stripping characters that may have been copied along with a command or a choice number."""
+    """Strip stray characters that the learner may have pasted along with a command or an answer number."""
     if line.lower() in _WORDS:
         return line.lower()
     return number if (number := line.rstrip(").")).isdigit() else line.removeprefix(ORDER_COMMENT)

@@ -63,7 +63,8 @@ def open_file(
     at_ms = None if recording is None or at is None else read_moment(at, recording.start_ms, recording.end_ms)
     if recording is not None and at_ms is not None and abs(at_ms - (recording.about.failure_ms or 0)) <= ROUNDING_MS:
         at_ms = recording.about.failure_ms
-    # If the user double-clicked the file, there is no terminal. The error is then shown in a dialog, which also needs a display.
+    # If the user double-clicked the file, there is no terminal to print the error to. Show it in a dialog instead, provided that a display
+    # is available.
     why = (refusal if not is_unheard else "") or no_display(os.environ)
     if not why:
         try:

@@ -107,7 +107,7 @@ def _traced(host: ClusterHost, traces: bool) -> AbstractContextManager[None]:
 def _unwritable_reason(path: Path, *, overwrite: bool) -> str:
     """Explain why captured requests cannot be saved to a path, or return an empty string if they can.
 
-    The path is checked at startup. If the problem were found only on exit, the requests of the whole run would be lost.
+    The path is checked at startup, because discovering the problem on exit would lose all the captured requests.
     """
     from kafkalab.analysis.requests.export import writer_for
 

@@ -14,7 +14,9 @@ EXIT_STOPPED: Final = 130
 
 @contextmanager
 def stopped_by_signals() -> Iterator[threading.Event]:
-    """Yield an event that is set on Ctrl+C or SIGTERM, so that the command can remove its unfinished file and report its progress."""
+    """Yield an event that is set on Ctrl+C or SIGTERM. This gives the command a chance to delete its partial output file and report how far
+    it got.
+    """
     cancel = threading.Event()
     before = {number: signal.signal(number, lambda *_: cancel.set()) for number in (signal.SIGINT, signal.SIGTERM)}
     try:

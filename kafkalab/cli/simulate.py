@@ -185,7 +185,7 @@ def simulate(options: SimulateOptions, say: Say) -> int:
             if options.trace is not None:
                 write_timeline(options.trace, outcomes, options.settings)
         if options.record is not None and options.seeds > 1 and not outcomes.is_right and totals.wrong == 1:
-            # Runs are deterministic, so rerun this seed with recording instead of recording every run.
+            # Rerun this seed with recording enabled. Runs are deterministic, so there is no need to record every run up front.
             _run_one((outcomes.seed, options.settings), options.record)
         now_s = time.monotonic()
         if now_s - told_s >= PROGRESS_S:

@@ -1,7 +1,7 @@
 """A blocking client for any Kafka cluster: connection pooling, metadata, routing and retries.
 
-``send`` and related methods make one attempt and return the response as it is. ``retry`` repeats an attempt with fresh
-routes while its error is retriable::
+``send`` and related methods make a single attempt and return the raw response. ``retry`` repeats an operation after retriable errors,
+looking up leaders and coordinators again each time::
 
     def attempt() -> None:
         response = client.send(client.coordinator("billing"), ApiKey.DELETE_GROUPS, {"groups_names": ["billing"]})
@@ -53,8 +53,9 @@ class KafkaClient:
     """A client for one cluster. It can be shared between threads, because each request has exclusive use of a connection.
 
     :param bootstrap: ``host:port,host:port``, or a function that returns the current addresses.
-    :param timeout_s: how long :meth:`retry` keeps trying. Also the maximum throttle time that a request waits for.
-    :param request_timeout_s: the timeout for one response. A paused broker accepts connections but never responds.
+    :param timeout_s: how long :meth:`retry` keeps trying. This also limits how long a throttled request waits before it is sent.
+    :param request_timeout_s: how long to wait for each response. This is needed because a paused broker accepts connections but never
+        responds.
     :param cancel: once this event is set, all calls raise :class:`Cancelled`, as they do after :meth:`close`.
     :param on_throttle: called when a request has to wait because of a quota.
     """
@@ -76,7 +77,9 @@ class KafkaClient:
         self.timeout_s = timeout_s
         self.request_timeout_s = request_timeout_s
         self.ends_at = math.inf
-        """An overall deadline (:func:`time.monotonic`) for all requests and retries, used by clients that serve a single task."""
+        """An overall deadline for all requests and retries, as a :func:`time.monotonic` value. Used when a client is created for a single
+        task.
+        """
         self._cancel = cancel or threading.Event()
         self._throttles = Throttles(timeout_s, on_throttle)
         self._is_closed = False
@@ -216,7 +219,7 @@ class KafkaClient:
     # --- retries ---------------------------------------------------------------------------------
 
     def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
-        """Repeat an attempt while it raises :class:`ConnectionFailed` or a retriable :class:`BrokerError`.
+        """Call a function, retrying if it raises :class:`ConnectionFailed` or a retriable :class:`BrokerError`.
 
         :param final: errors to raise immediately even though Kafka classifies them as retriable.
         :raises TimedOut: if an attempt fails after the timeout has elapsed.
@@ -244,8 +247,8 @@ class KafkaClient:
     def retry_change(self, attempt: Callable[[], object], is_done: Callable[[Errors], bool], *, final: Collection[Errors] = ()) -> None:
         """Like :meth:`retry`, but for an operation that fails if it is applied twice, such as creating a topic.
 
-        :param is_done: returns whether an error means that an earlier attempt succeeded. It is called only if an attempt may have reached
-            the cluster.
+        :param is_done: a predicate that checks whether an error shows that an earlier attempt already succeeded. It is called only if an
+            attempt may have reached the cluster.
         """
         is_in_doubt = False
 

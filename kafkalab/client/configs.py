@@ -38,7 +38,7 @@ class Setting(NamedTuple):
     documentation: str
     is_read_only: bool
     own_source: int = ConfigSource.TOPIC_CONFIG
-    """The value that ``source`` has if the config is set directly on this resource rather than inherited."""
+    """The ``ConfigSource`` code that indicates a value set directly on this resource rather than inherited."""
 
     @property
     def own_value(self) -> str | None:
@@ -83,7 +83,7 @@ def _describe(client: KafkaClient, node_id: int | None, resource_type: int, name
 
 
 def broker_value(client: KafkaClient, broker: int, name: str) -> str:
-    """A config value of a running broker, or an empty string if it is unset."""
+    """Fetch a config value from a running broker. Return an empty string if the config is not set."""
     configs = client.retry(lambda: _describe(client, broker, BROKER_RESOURCE, str(broker)))
     return next((config.value or "" for config in configs if config.name == name), "")
 
@@ -119,7 +119,8 @@ def has_own_values(client: KafkaClient, topic: str | None, values: Changes, *, n
         (BROKER_RESOURCE, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) if topic is None else (TOPIC_RESOURCE, ConfigSource.TOPIC_CONFIG)
     )
     result = client.send(node_id, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(kind, topic or "", list(values))]}).results[0]
-    # Check the config source to see whether the change has been applied, because the new value may equal the default.
+    # Check the config source as well. The value alone does not show whether the change has been applied, because the new value may equal
+    # the default.
     own = {config.name: config.value for config in result.configs if config.config_source == source}
     # Brokers redact password values, so for a password, check only that it is set.
     return all(

@@ -28,8 +28,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, ApiVersionsRequest, ApiVersionsResponse, BodyFor
 
 RESPONSE_SIZE_MAX: Final = 256 * 1024 * 1024
-"""The maximum response size. Any four ASCII letters exceed this limit when read as a size prefix, so a reply from an HTTP or SSH server is
-rejected immediately.
+"""The maximum response size. Any four ASCII letters decode to a larger size than this, so a reply from an HTTP or SSH server is rejected
+immediately.
 """
 CONNECT_TIMEOUT_S: Final = 5.0
 _API_VERSIONS_VERSION: Final = 3
@@ -51,7 +51,7 @@ _VERSIONS_MAX: Final[Mapping[ApiKey, int]] = {
 }
 """The highest version to use for each API, chosen so that the same request body works with all brokers.
 
-Later versions take topic ids or lists of groups, or change the transaction protocol.
+Later versions are excluded because they require topic ids or lists of groups, or because they change the transaction protocol.
 """
 
 
@@ -131,7 +131,7 @@ class ClientConnection:
 
     @property
     def is_usable(self) -> bool:
-        """Whether both sides have kept the connection open."""
+        """Whether the connection is still open at both ends."""
         return not self._reader.closed and self._transport.is_silent()
 
     def version(self, api_key: ApiKey, version_max: int | None = None) -> int | None:
@@ -176,7 +176,8 @@ class ClientConnection:
         except (OSError, DecodeError) as e:
             self.close()
             if isinstance(e, ConnectionError) and not self._is_accepted:
-                # Before authentication, a SASL listener responds to ApiVersions but closes the connection on regular requests.
+                # The listener may require SASL. A SASL listener responds to ApiVersions from an unauthenticated client, but closes the
+                # connection when it receives a regular request.
                 text = translatable("{address} closed the connection. If it needs SASL, set security.protocol and sasl.mechanism.")
                 raise ConnectionFailed(text.format(address=self._name)) from e
             raise ConnectionFailed(_describe(e, self._name)) from e
@@ -193,7 +194,7 @@ class ClientConnection:
         try:
             self._transport.start_tls(context, host, timeout_s)
         except ConnectionError as e:
-            # Raise a retriable error. The cause may not be TLS, because a broker that is shutting down also closes the connection.
+            # Raise a retriable error, because this is not necessarily a TLS problem. A broker also closes connections when it shuts down.
             text = translatable(
                 "{address} closed the connection during the TLS handshake. If it does not use TLS, change security.protocol."
             )
@@ -209,7 +210,8 @@ class ClientConnection:
             for version in (_API_VERSIONS_VERSION, 0):
                 self._send(ApiKey.API_VERSIONS, version, software, timeout_s)
                 frame, body_at = self._receive(ApiKey.API_VERSIONS, version)
-                # The error code comes first in every version; an older broker returns the error in version 0 format.
+                # An older broker returns its error in the version 0 format. The error code can still be read, because it is the first field
+                # in every version.
                 if int.from_bytes(frame[body_at : body_at + 2]) != Errors.UNSUPPORTED_VERSION:
                     break
             response: ApiVersionsResponse = decode_response(ApiKey.API_VERSIONS, version, frame, body_at)

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor
 
 Results = Callable[[DecodedT], Iterable[HasErrorCode]]
-"""Selects the parts of a response whose error codes determine whether the request failed."""
+"""A function that returns the parts of a response to check for error codes."""
 
 
 def itself(response: Any) -> list[HasErrorCode]:

@@ -12,7 +12,7 @@ NO_SUCH_TOPIC: Final = (Errors.UNKNOWN_TOPIC_OR_PARTITION,)
 
 
 class ClientError(Exception):
-    """A request has failed, or cannot be made."""
+    """Raised when a request fails or cannot be sent."""
 
 
 class Cancelled(ClientError):
@@ -28,7 +28,7 @@ class Unreachable(ConnectionFailed):
 
 
 class NotKafka(Unreachable):
-    """The server at an address does not speak Kafka's protocol."""
+    """The server at the given address does not speak the Kafka protocol."""
 
 
 class TlsRequired(NotKafka):
@@ -44,7 +44,7 @@ class TlsFailed(AuthenticationFailed):
 
 
 class Unsupported(ClientError):
-    """The broker does not support any of the versions that this client can use for an API."""
+    """The client and the broker have no version of an API in common."""
 
 
 class VoterError(ClientError):
@@ -52,7 +52,7 @@ class VoterError(ClientError):
 
 
 class TimedOut(ClientError):
-    """All attempts within the timeout failed. ``__cause__`` is the error from the last attempt."""
+    """The operation was retried until the timeout expired. ``__cause__`` is the error from the last attempt."""
 
 
 class Throttled(TimedOut):

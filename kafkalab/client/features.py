@@ -20,7 +20,7 @@ API_VERSIONS_BODY: Final[ApiVersionsRequest.Body] = {"client_software_name": "ka
 
 
 class Feature(NamedTuple):
-    """A feature's supported level range on a node, and its finalized level in the cluster."""
+    """The range of levels that a node supports for a feature, and the feature's finalized level in the cluster."""
 
     name: str
     min_level: int

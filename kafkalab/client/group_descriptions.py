@@ -99,7 +99,7 @@ def partitions_in(
     | ConsumerGroupDescribeResponse.TargetAssignment
     | ShareGroupDescribeResponse.Assignment,
 ) -> list[TopicPartition]:
-    """Return the sorted partitions of an assignment from a ConsumerGroupDescribe or ShareGroupDescribe response."""
+    """Return the assigned partitions from a ConsumerGroupDescribe or ShareGroupDescribe response, in sorted order."""
     return sorted(TopicPartition(topic.topic_name, number) for topic in assignment.topic_partitions for number in topic.partitions)
 
 
@@ -129,7 +129,7 @@ def _assignment_reader() -> Reader:
 
 
 def _decode_assignment(data: bytes) -> list[TopicPartition]:
-    """Decode an assignment, which is empty during a rebalance.
+    """Decode a member's assignment. The assignment is empty during a rebalance.
 
     The format is a 2-byte version followed by fields that are the same in all versions.
     """

@@ -1,4 +1,6 @@
-"""Admin operations for classic and consumer protocol groups: managing committed offsets, removing members and deleting groups."""
+"""Admin operations for consumer groups: managing committed offsets, removing members and deleting groups. Supports both the classic and the
+consumer group protocol.
+"""
 
 from __future__ import annotations
 

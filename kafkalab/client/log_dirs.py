@@ -28,7 +28,7 @@ class TopicPartitionReplica(NamedTuple):
 
 
 class ReplicaDirs(NamedTuple):
-    """The current and future log directories of replicas. A replica in an offline directory appears in neither."""
+    """The current and future log directory for each replica. Replicas in offline directories are omitted."""
 
     current: dict[TopicPartitionReplica, str]
     future: dict[TopicPartitionReplica, str]

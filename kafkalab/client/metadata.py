@@ -74,7 +74,7 @@ def read_metadata(response: MetadataResponse) -> ClusterMetadata:
             )
             for partition in topic.partitions
         )
-        # The name is null only for a topic requested by id.
+        # The name can be null only if the topic was requested by id.
         name = topic.name or ""
         topics[name] = TopicMetadata(name, topic.topic_id, topic.is_internal, tuple(partitions), Errors.of(topic.error_code))
     return ClusterMetadata(response.cluster_id, response.controller_id, brokers, topics)

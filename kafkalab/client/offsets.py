@@ -97,7 +97,7 @@ def log_ranges(client: KafkaClient, partitions: Iterable[TopicPartition]) -> dic
 
 
 def timestamp_at(client: KafkaClient, partition: TopicPartition, offset: int) -> int:
-    """Return the timestamp of the record at an offset. Does not retry.
+    """Return the timestamp of the record at the given offset. Failed requests are not retried.
 
     If that record no longer exists, use the next record in the same batch. Return -1 if there is no such record.
     """

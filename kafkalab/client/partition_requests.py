@@ -46,7 +46,7 @@ def error_of(result: HasErrorCode) -> BrokerError | None:
 
 
 def checked(result: ResultT) -> ResultT:
-    """Return a response or response entry, or raise its error."""
+    """Raise an exception if a response or response entry contains an error. Otherwise, return it unchanged."""
     if error := error_of(result):
         raise error
     return result
@@ -85,8 +85,8 @@ def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask
                 record(by_partition(ask(leader, led)))
             except ConnectionFailed as e:
                 failures.update(dict.fromkeys(led, e))
-        # Raise an unknown partition error only if there is no other error. The client gives up quickly on unknown partitions, which would
-        # also stop the retries for the other partitions.
+        # Raise an unknown partition error only if there is no other error. The client retries that error only briefly, so raising it would
+        # also cut short the retries for the other partitions.
         for failure in sorted(filter(may_pass, failures.values()), key=_is_unknown):
             raise failure
 

@@ -16,7 +16,7 @@ Plan = Mapping[TopicPartition, Sequence[int]]
 def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: int | None = None) -> dict[TopicPartition, tuple[int, ...]]:
     """Return new replica lists for the partitions that need to change.
 
-    The priorities are rack diversity, then replica balance, then leader balance.
+    The first priority is to spread each partition across racks, followed by balancing replicas and then leaders across brokers.
 
     :param racks: maps each usable broker to its rack. Replicas are moved off any broker that is not listed.
     :param replication_factor: the new replication factor, or None to keep each partition's current factor.
@@ -64,7 +64,7 @@ class Spread:
             self._add(replicas, len(replicas))
 
     def even_out_replicas(self) -> None:
-        """Move replicas until no move improves the placement."""
+        """Keep moving replicas until the placement can no longer be improved."""
         while sum(map(self._improve, self._partitions)):
             pass
 

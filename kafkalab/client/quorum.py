@@ -36,7 +36,7 @@ _UPGRADE: Final = 1
 def ask_controller(client: KafkaClient, api_key: Api[BodyT, Any], body: BodyFor[BodyT], *, done: Errors | None = None) -> None:
     """Send a controller request whose response has a single error code.
 
-    The error code ``done`` means that the change has already been applied.
+    ``done`` is the error code that indicates that the change has already been applied.
     """
     try:
         client.retry(lambda: checked(client.send(client.controller(), api_key, body)))

@@ -49,7 +49,7 @@ def list_moves(client: KafkaClient) -> dict[TopicPartition, Move]:
 
 
 def moves_with(client: KafkaClient, plan: Plan) -> dict[TopicPartition, Move]:
-    """Return the reassignments that will be in progress once a plan has been submitted.
+    """Return the reassignments that would be in progress after submitting the given plan.
 
     :raises ClientError: if any entry in the plan is invalid. Without this check, the controller would reject only that entry and
         apply the rest of the plan.
@@ -102,9 +102,7 @@ def reassign(
 
 
 def reassign_one(client: KafkaClient, partition: TopicPartition, replicas: Sequence[int] | None) -> None:
-    """Reassign one partition. If ``replicas`` is None, cancel the partition's reassignment instead. There must be a reassignment in
-    progress.
-    """
+    """Reassign one partition. If ``replicas`` is None, cancel the partition's reassignment instead, which fails if none is in progress."""
 
     def attempt() -> None:
         for refusal in alter_reassignments(client, {partition: replicas}).values():

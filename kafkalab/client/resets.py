@@ -50,7 +50,9 @@ class OffsetChange(NamedTuple):
 def plan_reset(
     client: KafkaClient, group: str, target: Target, topic: str | None = None, numbers: Collection[int] = ()
 ) -> list[OffsetChange]:
-    """Plan a reset for some or all partitions of a topic, or for all partitions where the group has offsets."""
+    """Plan an offset reset for some or all of a topic's partitions. By default, the reset covers every partition for which the group has an
+    offset.
+    """
     committed = positions(client, group)
     partitions: Collection[TopicPartition] = target.offsets or committed
     if topic is not None:

@@ -75,7 +75,7 @@ class SaslLogin:
     def librdkafka(self) -> dict[str, str]:
         """The equivalent librdkafka config.
 
-        :raises ConfigError: when librdkafka does not support this login.
+        :raises ConfigError: if librdkafka does not support this SASL configuration.
         """
         options, settings = self._options, {_MECHANISM: self._mechanism}
         if options.get("tokenauth", "").lower() == "true":

@@ -1,4 +1,4 @@
-"""Client TLS and SASL configuration from Java client properties. Common librdkafka names are also accepted.
+"""Builds a client's TLS and SASL configuration from Java client properties. Common librdkafka property names are also accepted.
 
 A plaintext client does not import the TLS and SASL modules.
 """
@@ -161,4 +161,6 @@ class ClusterAccess:
     login: Login | None = None
     """The admin user's credentials, if KafkaLab created the cluster's users."""
     own_properties_file: Path | None = None
-    """The config file that Kafka's tools need to connect to :attr:`bootstrap_servers`, if that address is KafkaLab's own listener."""
+    """The config file that Kafka's tools need to connect to :attr:`bootstrap_servers`, if that address belongs to the listener reserved for
+    KafkaLab's own clients.
+    """

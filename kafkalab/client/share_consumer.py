@@ -39,13 +39,13 @@ _MUST_JOIN_AGAIN: Final = (Errors.FENCED_MEMBER_EPOCH, Errors.UNKNOWN_MEMBER_ID,
 _Key = tuple[uuid.UUID | None, int]
 """Topic id and partition index, as used by the share APIs."""
 OnAcknowledged = Callable[[TopicPartition, Mapping[int, AcknowledgeType], ClientError | None], object]
-"""Called with a partition, its acknowledgements keyed by offset, and an error. The error is None if the leader confirmed the
+"""A callback that receives a partition, its acknowledgements (keyed by offset) and an error. The error is None if the leader accepted the
 acknowledgements.
 """
 
 
 class AcquiredRecord(NamedTuple):
-    """A record that the consumer holds until it acknowledges the record, or until the lock expires."""
+    """A record that is locked for this consumer until it is acknowledged or the lock expires."""
 
     partition: TopicPartition
     record: Record
@@ -133,7 +133,9 @@ class ShareConsumer:
                 return []
 
     def acknowledge(self, acquired: AcquiredRecord, kind: AcknowledgeType = AcknowledgeType.ACCEPT) -> None:
-        """Queue an acknowledgement for the next commit or poll. After RENEW is committed, the record must be acknowledged again."""
+        """Queue an acknowledgement to be sent with the next commit or poll. RENEW only extends the lock, so the record must be acknowledged
+        again afterwards.
+        """
         self._unsent.setdefault(acquired.partition, {})[acquired.record.offset] = kind
 
     def commit(self) -> dict[TopicPartition, ClientError]:
@@ -152,7 +154,7 @@ class ShareConsumer:
         self._heart.join(LEAVE_TIMEOUT_S)
 
     def _note(self, failure: ClientError) -> None:
-        """Store a retriable error, and raise any other error."""
+        """Remember the error if it is retriable. Otherwise, raise it."""
         passes = failure.error.retriable if isinstance(failure, BrokerError) else isinstance(failure, ConnectionFailed)
         if not passes or isinstance(failure, NotKafka):
             raise failure
@@ -232,7 +234,7 @@ class ShareConsumer:
         return acquired
 
     def _fetch(self, node_id: int, wanted: dict[_Key, TopicPartition], wait_s: float) -> list[AcquiredRecord]:
-        # The session is stored again only if the request succeeds, because its epoch is unknown after a failure.
+        # Put the session back only if the request succeeds. After a failure, its epoch is unknown, so it cannot be reused.
         session = self._sessions.pop(node_id, None) or _LeaderSession()
         response = self._client.send(
             node_id,
@@ -291,8 +293,7 @@ class ShareConsumer:
             self._failure = BrokerError(Errors.CORRUPT_MESSAGE, f"{partition}: {e}")
             return
         if counts:
-            # The remaining acquired offsets have no records, because the records were compacted away or the offsets hold transaction
-            # markers.
+            # The remaining acquired offsets are gaps. They hold transaction markers, or their records were removed by compaction.
             self._unsent.setdefault(partition, {}).update(dict.fromkeys(counts, AcknowledgeType.GAP))
 
     # --- acknowledging ---------------------------------------------------------------------------

@@ -27,7 +27,9 @@ NO_START_OFFSET: Final = -1
 
 
 def is_share_group(client: KafkaClient, group: str) -> bool:
-    """Whether a group is a share group. False on a broker error, such as for an unknown group or a cluster without share groups."""
+    """Whether a group is a share group. Returns False if the broker responds with an error, for example because the group does not exist or
+    the cluster does not support share groups.
+    """
     try:
         describe_by(client, ApiKey.SHARE_GROUP_DESCRIBE, group)
     except Unsupported:

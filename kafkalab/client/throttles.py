@@ -21,7 +21,7 @@ OnThrottle = Callable[[Throttled], object]
 class Throttles:
     """Throttle state shared by all connections of a client. Thread-safe.
 
-    :param wait_max_s: the longest throttle time that :meth:`wait` waits for.
+    :param wait_max_s: the maximum time that :meth:`wait` may block.
     :param on_throttle: called before each wait.
     """
 
@@ -31,7 +31,7 @@ class Throttles:
         self._ends_at: dict[Address, float] = {}
 
     def note(self, address: Address, throttle_ms: int) -> None:
-        """Record the throttle time of a response that has just arrived."""
+        """Record the throttle time from a response that has just arrived."""
         if throttle_ms / 1000 > self.left_s(address):
             self._ends_at[address] = time.monotonic() + throttle_ms / 1000
 

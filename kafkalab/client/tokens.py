@@ -15,12 +15,14 @@ from kafkalab.engine.security.oauthbearer import TokenRefused
 from kafkalab.engine.tls.identity_provider import TOKEN_URL, fetch_token
 
 USED_SHARE: Final = 0.8
-"""The fraction of a token's lifetime after which it is refreshed: Kafka's default sasl.login.refresh.window.factor."""
+"""A token is refreshed after this fraction of its lifetime has elapsed. This matches Kafka's default for
+sasl.login.refresh.window.factor.
+"""
 _PREFIX: Final = "sasl.oauthbearer."
 
 
 class TokenSource:
-    """Caches a provider's token for all connections of a client.
+    """Caches the token from an identity provider, so that all of a client's connections can share it.
 
     :param options: the options of the JAAS login module.
     """

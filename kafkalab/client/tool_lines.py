@@ -12,8 +12,8 @@ from kafkalab.client.resets import Target
 
 
 def command_line(words: Sequence[str], bootstrap: str, platform: str = sys.platform) -> str:
-    """Format a command line for the platform's shell. The bootstrap address goes last, so that a narrow widget cuts off the address rather
-    than the other options.
+    """Format a command line for the platform's shell. The bootstrap address comes last, so that the other options stay visible if the UI
+    truncates the line.
     """
     return " ".join(_quoted(word, platform) for word in (*words, "--bootstrap-server", bootstrap.partition(",")[0]))
 

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 PAGE_PARTITIONS: Final = 2000
-"""The number of partitions per DescribeTopicPartitions page. This is the default both in Kafka's clients and for the broker's
+"""The number of partitions per DescribeTopicPartitions page. This matches the default in Kafka's clients, and the broker's default for
 max.request.partition.size.limit.
 """
 

@@ -1,4 +1,4 @@
-"""The current path of every module that has moved since a release."""
+"""Maps the module paths used in earlier releases to their current locations."""
 
 from typing import Final
 

@@ -53,7 +53,9 @@ def deprecated_names(module: str) -> Callable[[str], Any]:
 
 
 def deprecated_property(name: str, replacement: str) -> property:
-    """Return a property that replaces a removed field. The value is computed by the function with the same name in :data:`RETIRED`."""
+    """Return a property that stands in for a removed field. It computes its value by calling the function of the same name in the
+    :data:`RETIRED` module.
+    """
 
     def get(owner: object) -> Any:
         warnings.warn(f"{type(owner).__name__}.{name} is deprecated. Use {replacement} instead.", DeprecationWarning, stacklevel=2)

@@ -15,11 +15,11 @@ TRACE_LENGTH_MAX: Final = 100_000
 
 
 class RunStatus(msgspec.Struct, frozen=True):
-    """The status of a connector or task. It has the fields that are common to the status topic and the REST API."""
+    """The status of a connector or task. Includes only the fields that are available from both the status topic and the REST API."""
 
     state: str = UNASSIGNED
     worker_id: str = ""
-    """Host and port of the worker's REST address."""
+    """The host and port of the worker's REST API."""
     trace: str | None = None
     generation: int = -1
     id: int = -1
@@ -44,7 +44,7 @@ class Connector:
     status: RunStatus = field(default_factory=RunStatus)
     tasks: Mapping[int, RunStatus] = field(default_factory=dict)
     topics: tuple[str, ...] = ()
-    """The topics that the connector's tasks have written or read."""
+    """The topics that the connector's tasks have written to or read from."""
     offsets: tuple[tuple[str, str], ...] = ()
     """A source connector's partitions and offsets, both as JSON. Sink connectors use consumer group offsets instead."""
 

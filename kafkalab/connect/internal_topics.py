@@ -74,9 +74,9 @@ class TopicFinder:
     def find(self, topics: Collection[str], worker_ids: Collection[str], known: Mapping[Store, str]) -> dict[Store, str]:
         """Find the internal topics of a Connect worker group.
 
-        The status topic must mention one of ``worker_ids``, or any worker if ``worker_ids`` is empty. The config and offset topics must
-        mention the same connectors as the status topic. Only topics with plausible names are inspected, and ties are broken by name
-        similarity.
+        A topic qualifies as the status topic if its records refer to one of ``worker_ids``, or to any worker if ``worker_ids`` is empty.
+        The config and offset topics must refer to the same connectors as the status topic. Only topics with plausible names are inspected,
+        and ties are broken by name similarity.
         """
         promising = [name for name in topics if not name.startswith("__") and (_PROMISING.search(name) or self._group_id in name)]
         candidates = sorted(promising, key=lambda name: -_similarity(name, self._group_id))[:CANDIDATES_MAX]

@@ -12,8 +12,8 @@ from kafkalab.engine.common.texts import translatable
 
 PLUGIN_SETTING: Final = "connector.class"
 QUOTED_LENGTH_MIN: Final = 4
-"""Passwords shorter than this are not masked in free text. They would match parts of ordinary words, and a reader could then guess the
-password from the masked words.
+"""Passwords shorter than this are not masked in free text. Doing so would also mask parts of ordinary words, which would make the password
+easy to guess.
 """
 _PLACEHOLDER: Final = re.compile(r"\$\{[^}]*\}")
 """Matches a secret placeholder, which is resolved by the worker's config provider."""
@@ -41,7 +41,9 @@ def unmasked(edited: str, original: str) -> str:
 
 
 class PasswordMasker:
-    """Detects passwords by their type in the plug-in's ConfigDef, by config name, or by position within a value."""
+    """Detects passwords based on the config's name, its type in the plug-in's ConfigDef, or where the text appears within a config
+    value.
+    """
 
     def __init__(self) -> None:
         self.typed: dict[str, Collection[str]] = {}

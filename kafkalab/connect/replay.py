@@ -35,7 +35,7 @@ _MALFORMED: Final = (ValueError, OverflowError, TypeError, KeyError, AttributeEr
 class Store(StrEnum):
     """One of Connect's internal topics. The value is the client id suffix that workers use for the topic.
 
-    The config topic is listed first, because the configs determine which passwords must be masked.
+    The config topic is listed first, because the configs are needed to determine which passwords to mask.
     """
 
     CONFIGS = "configs"
@@ -61,8 +61,8 @@ class _Kept(NamedTuple):
     change: ConnectChange
     plugin: str = ""
     settings: Mapping[str, str] = {}
-    """The connector configs to show in the details of this change. Passwords are masked later, using whichever plug-in definitions are
-    available at that point.
+    """The connector configs to display with this change. Passwords are not masked until the history is read, so that the latest plug-in
+    definitions can be used.
     """
 
 
@@ -172,8 +172,8 @@ class ConnectReplay:
         listed = []
         for name, settings in sorted(self._settings.items()):
             statuses = self._statuses[name]
-            # Ignore tasks beyond the current task count. When the count shrinks, the statuses of tasks that ran on a dead worker remain in
-            # the topic.
+            # Ignore task numbers beyond the current task count. After the count is reduced, the topic can still contain stale statuses for
+            # tasks that ran on a dead worker.
             tasks = {number: status for number, status in statuses.items() if 0 <= number < self._task_counts.get(name, 0)}
             topics, offsets = tuple(sorted(self._topics[name])), tuple(sorted(self._offsets[name].items()))
             listed.append(Connector(name, settings, statuses.get(-1, RunStatus()), tasks, topics, offsets))

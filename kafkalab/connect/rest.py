@@ -28,7 +28,7 @@ class ConnectorPlugin(msgspec.Struct, frozen=True, rename={"name": "class"}):
 
 
 class SettingDefinition(msgspec.Struct, frozen=True):
-    """A key of a plug-in's ConfigDef."""
+    """The definition of one config in a plug-in's ConfigDef."""
 
     name: str
     type: str = "STRING"
@@ -97,7 +97,9 @@ class WorkerApi(WorkerRest):
         return self._ask("GET", "/connector-plugins", list[ConnectorPlugin])
 
     def definitions(self, plugin: str) -> list[SettingDefinition]:
-        """The config definitions of a plug-in. Unlike :meth:`validate`, this does not make the plug-in connect to anything."""
+        """Return a plug-in's config definitions. Unlike :meth:`validate`, this never causes the plug-in to connect to an external
+        system.
+        """
         return self._ask("GET", f"/connector-plugins/{quote(plugin, safe='')}/config", list[SettingDefinition])
 
     def validate(self, settings: Mapping[str, str]) -> list[ValidatedSetting]:

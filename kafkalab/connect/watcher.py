@@ -27,7 +27,7 @@ T = TypeVar("T")
 
 LOOK_TIMEOUT_S: Final = 5.0
 AGAIN_AFTER_S: Final = 3.0
-"""The interval between retries of an unresponsive worker, and between searches for the internal topics."""
+"""How long to wait before contacting an unresponsive worker again, or before repeating the search for the internal topics."""
 START_S: Final = 30.0
 """Startup grace period. A worker joins its group before its REST API is ready, and returns 404 until then."""
 NO_WORKER: Final = translatable("No worker is reachable. See the Workers tab for details.")
@@ -40,7 +40,7 @@ class WorkerSighting(NamedTuple):
     topics: Collection[str]
     """All topics in the cluster."""
     read_topics: Mapping[Store, str] = {}
-    """The internal topics that the workers were observed consuming."""
+    """The internal topics that the workers are known to consume."""
     allowed: Collection[str] = ()
     """The remote addresses that the user has allowed the app to contact."""
     is_only_group: bool = True

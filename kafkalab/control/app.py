@@ -36,9 +36,9 @@ if TYPE_CHECKING:
 _log = logging.getLogger(__name__)
 
 CALLS_MAX: Final = 32
-"""The maximum number of concurrent API calls of each kind: commands, queries and blocking waits.
+"""The maximum number of concurrent API calls. The limit applies separately to commands, queries and calls that wait for a condition.
 
-Each kind has its own limit, so that pending waits cannot block the command that would complete them.
+The limits are separate so that waiting calls cannot use up all the slots and block the command they are waiting for.
 """
 _CAPTURE_NOTICE: Final = "Request capture is now on. To include earlier requests and their findings, start with kafkalab serve --capture."
 
@@ -103,8 +103,8 @@ class _Handlers:
             raise HTTPException(HTTPStatus.INTERNAL_SERVER_ERROR, message) from e
 
     def _execute(self, operation: Operation, arguments: dict[str, Any], *, as_text: bool) -> Response:
-        # kafkalab import and export query the schema registry's address automatically. That query must not enable request capture, which
-        # would slow down the cluster.
+        # Do not enable request capture when a caller only asks for the schema registry's address. `kafkalab import` and `kafkalab export`
+        # send this query automatically, and capturing would slow down the cluster.
         starts_capture = operation.name != "schema_registry" and self._service.start_capture()
         headers = {NOTICE_HEADER: _CAPTURE_NOTICE} if starts_capture and operation.kind == "queries" else {}
         target = self._queries if operation.name in CONTROL_QUERIES else self._service.cluster

@@ -31,8 +31,8 @@ VERSION_MISMATCH: Final = translatable(
 )
 _SUFFIX: Final = ".kafkalab-lab"
 _OWNER_NOTE: Final = "lab"
-"""The text that a lab writes to its lock file. Other processes also take the lock briefly to check for stale entries, so this text
-identifies the lock holder as a lab.
+"""The marker that a lab writes to its lock file. It distinguishes a lab from other processes, which briefly take the same lock when they
+check for stale entries.
 """
 
 
@@ -47,7 +47,7 @@ class RunningLab:
     started_ms: int
     cluster_id: str
     bootstrap_servers: str
-    """The addresses of the brokers that the lab started with."""
+    """The broker addresses at the time the lab was started."""
     url: str
     token: str = field(repr=False)
     version: str
@@ -85,7 +85,7 @@ class Registration:
 
 
 def running_labs() -> list[RunningLab]:
-    """Return the running labs, oldest first. The entries of killed labs are removed, and unreadable entries are skipped."""
+    """Return the running labs, oldest first. Entries left behind by killed labs are removed, and unreadable entries are skipped."""
     import msgspec
 
     labs = []
@@ -96,7 +96,7 @@ def running_labs() -> list[RunningLab]:
 
 
 def lab_at(bootstrap_servers: str) -> RunningLab | None:
-    """Return the running lab whose initial broker addresses include one of these addresses, or None."""
+    """Return the running lab that had a broker at one of the given addresses when it started, or None."""
     wanted = normalized_addresses(bootstrap_servers)
     return next((lab for lab in reversed(running_labs()) if wanted & normalized_addresses(lab.bootstrap_servers)), None)
 
@@ -116,7 +116,7 @@ def normalized_addresses(bootstrap_servers: str) -> set[str]:
 
 
 def remove_unused_directory() -> None:
-    """Remove the registry entries of killed labs, and then remove the directory if it is empty."""
+    """Remove any registry entries left behind by killed labs, and then remove the directory if it is empty."""
     _remove_stale_entries()
     with suppress(OSError):
         labs_directory().rmdir()

@@ -38,7 +38,7 @@ CATCH_UP_TIMEOUT_S: Final = 5.0
 
 
 class LabMirror(ClusterProxy):
-    """A connection to a lab on this machine. When a command returns, :attr:`hub` already shows its effects."""
+    """A connection to a lab on this machine. By the time a command returns, its effects are visible in :attr:`hub`."""
 
     def __init__(self, lab: RunningLab) -> None:
         self.hub: Final = TelemetryHub()

@@ -59,7 +59,7 @@ class Operation:
 
     @property
     def post_path(self) -> str:
-        """The path that takes the arguments as a JSON body."""
+        """The URL path for calling this operation with its arguments in a JSON body."""
         return f"{PREFIX}/commands/{self.name}" if self.kind == "commands" else f"{PREFIX}/{self.name}"
 
     @property
@@ -86,8 +86,8 @@ class Operation:
 
     @property
     def argument_descriptions(self) -> dict[str, str]:
-        """The argument descriptions, keyed by name. They cover network endpoint arguments and the arguments documented in the method's
-        docstring.
+        """The argument descriptions, keyed by name. An argument has a description if it is a network endpoint or is documented in the
+        method's docstring.
         """
         parameters = self.definition.parameters if isinstance(self.definition, Command) else ()
         endpoints = {parameter.name: "a node ID, `clients` or `zookeeper`." for parameter in parameters if parameter.kind is Kind.PARTY}

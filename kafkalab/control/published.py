@@ -11,7 +11,7 @@ from typing import Final
 from kafkalab.control.discovery import TOKEN_VARIABLE, URL_VARIABLE, RunningLab, normalized_addresses
 
 PUBLISHED: Final = "published"
-"""The ``source`` of a lab that was found through its URL."""
+"""The ``source`` value for a lab that was discovered by URL."""
 RESPONSE_TIMEOUT_S: Final = 10.0
 
 

@@ -129,7 +129,7 @@ class ControlQueries:
 
     @query()
     def export_requests(self, format: Literal["jsonl", "pcapng"] = "jsonl", *, where: str = "") -> bytes:
-        """Download the captured requests as JSON Lines or for Wireshark."""
+        """Download the captured requests as JSON Lines, or as a pcapng file for Wireshark."""
         file = io.BytesIO()
         WRITERS[f".{format}"](self._cluster.requests(where=where, connections=True), file)
         return file.getvalue()
@@ -141,7 +141,7 @@ class ControlQueries:
 
     @query(read_only=False)
     def note_failure(self, title: str, detail: str = "") -> None:
-        """Mark the current time as a failure, so that the recording opens at this point."""
+        """Mark a failure at the current time, so that the app jumps to this point when the recording is opened."""
         self._cluster.note_failure(title, detail)
 
     @query()
@@ -160,7 +160,9 @@ class ControlQueries:
 
     @query(read_only=False)
     def seed(self, topic: str, values: Sequence[str]) -> list[seeding.SeededRecord]:
-        """Write a test's input round-robin to the partitions of an existing topic. Rules do not affect these writes."""
+        """Write test records to an existing topic, distributing them round-robin across its partitions. Fault rules do not affect these
+        writes.
+        """
         if topic not in self._cluster.describe().topics:
             raise HostError(translatable("Topic {topic!r} does not exist.").format(topic=topic))
         records = seeding.seed(self._cluster, topic, values)

@@ -44,7 +44,7 @@ def create_app(
     :param on_error: called on a worker thread before an error response is sent.
     """
     api = RestApi(store, cluster_id)
-    # Reads have their own limit, so that they still work while writes are waiting for the brokers.
+    # Reads have a separate concurrency limit, so that they are not blocked by writes that are waiting for the brokers.
     reads, writes = CallThreads(CONNECTIONS_MAX, "reads"), CallThreads(CONNECTIONS_MAX, "writes")
 
     def respond(request: Request, body: bytes) -> Response:

@@ -1,4 +1,4 @@
-"""Reports rejected schemas and unknown schema ids as telemetry events that name the client application."""
+"""Emits telemetry events for rejected schemas and unknown schema ids. Each event identifies the client application."""
 
 from __future__ import annotations
 
@@ -42,10 +42,12 @@ class FailureReporter:
         self._hub = hub
         self._identifies_processes = identifies_processes
         self._lock = threading.Lock()
-        self._windows: Recent[tuple[int, str], tuple[float, int]] = Recent()  # end time and number of failures
+        self._windows: Recent[tuple[int, str], tuple[float, int]] = Recent()  # The end time and failure count for each rate limit window
 
     def report(self, request: Request, error: RegistryError) -> None:
-        """Report a failed request if it is relevant. Call this before responding, because the client may exit on the error."""
+        """Report a failed request if it is relevant. Call this before sending the response, because the client may exit as soon as it
+        receives the error.
+        """
         if is_built_in(_software_name(request)):
             return
         line, now_ms = f"{request.method} {request.scope['raw_path'].decode('latin-1')}", time.time() * 1000
@@ -90,7 +92,9 @@ def _software_name(request: Request) -> str:
 
 
 def _explain(error: RegistryError) -> tuple[str, str]:
-    """Return the direction of the compatibility check that failed, if any, and the reason for a rejection."""
+    """Return the direction (backward or forward) in which the compatibility check failed, if any, and the reason that the schema was
+    rejected.
+    """
     if not isinstance(error, IncompatibleSchema):
         return "", brief(error, 400)
     reasons = [joined((problem.path, problem.reason), ": ") for problem in error.problems[:PROBLEMS_MAX]]

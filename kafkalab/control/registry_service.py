@@ -38,7 +38,7 @@ STORE_TIMEOUT_S: Final = 20.0
 
 @dataclass(frozen=True, kw_only=True, repr=False)
 class RegistryCluster:
-    """The parts of a cluster that its schema registry uses."""
+    """The interface through which the schema registry accesses its cluster."""
 
     options: ClusterOptions
     cluster_id: str
@@ -73,7 +73,9 @@ class RegistryService:
         self._is_closed = False
 
     def reserve_port(self) -> None:
-        """Bind the port if the options request the registry, so that a port conflict is reported before any node starts."""
+        """If the schema registry is enabled in the options, bind its port now, so that a port conflict is reported before any node
+        starts.
+        """
         if self.cluster.options.schema_registry:
             self._listener = self._bind(self._port)
         elif not self._is_due:
@@ -121,7 +123,7 @@ class RegistryService:
             return self.url
 
     def stop(self) -> None:
-        """Close the port, and leave the registry disabled in future runs."""
+        """Stop the schema registry. It stays disabled the next time the cluster starts."""
         with self._lock:
             if not self._is_closed:
                 self._is_due = False

@@ -32,7 +32,7 @@ _log = logging.getLogger(__name__)
 
 
 class ControlService:
-    """Serves the control API for a cluster and lists the cluster among the running labs, until :meth:`close` is called.
+    """Serves a cluster's control API, and keeps the cluster registered as a running lab until :meth:`close` is called.
 
     :param on_command: called with the name of each command after it has run.
     :param on_reset: called after the cluster has been reset.
@@ -128,7 +128,8 @@ class ControlService:
             self._on_reset()
 
     def start_capture(self) -> bool:
-        """Enable request capture when the control API of ``kafkalab serve`` is first used. Return whether this call enabled it.
+        """Enable request capture the first time that a ``kafkalab serve`` cluster receives a control API call. Return True if capture was
+        enabled by this call.
 
         ``serve`` starts with capture disabled, because capturing reduces throughput.
         """

@@ -27,9 +27,9 @@ class StreamMessage(msgspec.Struct, omit_defaults=True):
     frames: bytes
     """An array of frames in the recording format."""
     facts: HostFacts | None = None
-    """Present in the first message, and whenever nodes were added or removed."""
+    """The cluster's addresses and nodes. Sent in the first message, and again whenever a node is added or removed."""
     layouts: Layouts | None = None
-    """Present in the first message."""
+    """The field layouts needed to decode the frames. Sent only in the first message."""
 
 
 def encode_message(message: StreamMessage) -> bytes:

@@ -51,8 +51,8 @@ def _text(result: object) -> str:
             footer = [f"{result.total:,} requests match. For the next page, add after={result.next}"] if result.next else []
             return _text([*map(line_of, result.requests), *footer])
         case TopicLedger():
-            # Reword the text here rather than in the ledger, because the ledger's wording appears in text command replies that scripts
-            # parse.
+            # Adjust the wording here rather than in the ledger. The ledger's own text is also used in replies to text commands, which
+            # scripts parse.
             return str(result).replace("at least 0 ", "0 known to be ")
         case ClusterSnapshot():
             return _cluster(result)
@@ -70,7 +70,7 @@ def _entry(key: str, value: object) -> object:
         return f"{key}: {' '.join(f'{name}={item}' for name, item in value.items())}"
     if isinstance(value, list | tuple):
         return f"{key}: {_commas(value)}"
-    # Omit the key for other values, such as Java processes, because their text already includes their name.
+    # Print the key only for strings and integers. Other values, such as Java processes, already include their name when formatted.
     return f"{key}: {value}" if isinstance(value, str | int) else value
 
 

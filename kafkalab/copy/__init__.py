@@ -1,4 +1,4 @@
-"""Copies topics, records, group offsets and ACLs from one Kafka cluster to another, as a client of both."""
+"""Copies topics, records, group offsets and ACLs from one Kafka cluster to another, connecting to both as a regular client."""
 
 from __future__ import annotations
 

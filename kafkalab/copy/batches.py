@@ -49,7 +49,7 @@ _varint = lru_cache(maxsize=1 << 15)(encode_varint)
 
 
 class SplitRecords(NamedTuple):
-    """Records in columnar form. Each body holds a record's encoded key, value and headers."""
+    """Records stored as parallel lists, one per field. A record's "body" is its encoded key, value and headers."""
 
     offsets: Sequence[int]
     timestamps: list[int]
@@ -223,7 +223,9 @@ def merge_batches(batches: Sequence[ReadBatch]) -> OutgoingBatch:
 
 
 def pack_batches(batches: Iterable[ReadBatch], size_bytes_max: int) -> Iterator[OutgoingBatch]:
-    """Pack records into batches of at most ``size_bytes_max``, preserving order. Only a single oversized record can exceed the limit."""
+    """Pack records into batches of at most ``size_bytes_max``, preserving their order. A batch exceeds the limit only if it holds a single
+    oversized record.
+    """
     # Leave room for the header and for codec overhead on incompressible data.
     room = min(size_bytes_max, MERGED_BYTES_MAX) * 7 // 8 - 2 * HEADER_BYTES
     group: list[ReadBatch] = []

@@ -14,7 +14,9 @@ from kafkalab.client.groups import Committed, commit_offsets, committed_offsets
 from kafkalab.engine.common.ids import TopicPartition
 
 GROUP_PREFIX: Final = "kafkalab-copy-"
-"""The prefix of the consumer group id under which copy progress is stored. The source cluster id is appended."""
+"""The prefix for the id of the consumer group that stores the copy progress. The full group id is this prefix followed by the source
+cluster id.
+"""
 FORMAT: Final = 1
 
 
@@ -28,7 +30,7 @@ class Bookmark(NamedTuple):
     topic_ids: str
     """The source and target topic ids, which change when a topic is deleted and recreated."""
     is_created: bool
-    """Whether the target topic was created by a copy operation. A copy may change a topic's configs only if this is true."""
+    """Whether the target topic was created by a copy operation. If not, its configs are never modified."""
     producer_id: int
     producer_epoch: int
     source_start: int
@@ -41,8 +43,8 @@ class Bookmark(NamedTuple):
     """The number of offsets that were deleted on the source before they could be read."""
     next_count: int = 0
     next_source_end: int = 0
-    """The source end offset of the in-flight batch. This offset is saved before the batch is sent. The target appends either the whole
-    batch or none of it.
+    """The source offset at which the in-flight batch ends. It is saved before the batch is sent. The target appends a batch atomically, so
+    it has either all of these records or none.
     """
     restore: Mapping[str, str | None] | None = None
     """The original values of the topic configs that the copy has temporarily changed. None if the bookmark comes from an older KafkaLab

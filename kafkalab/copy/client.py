@@ -27,12 +27,14 @@ QUOTA_POLL_S: Final = 0.1
 class CopyClient(KafkaClient):
     """A Kafka client for copy operations.
 
-    ``on_wait`` is called with the reason for each quota wait, and can raise an exception to abort the request before it is sent.
+    ``on_wait`` is called with a reason whenever a request has to wait because of a quota. It can raise an exception to abort the request
+    before it is sent.
     """
 
     def __init__(self, bootstrap: str, security: ClientSecurity, timeout_s: float, cancel: threading.Event | None) -> None:
         self.on_wait: Callable[[str], object] = lambda reason: None
-        # The constructor's timeout also limits throttle waits, so pass infinity here and set the retry timeout afterwards.
+        # The constructor's timeout also limits how long the client waits when throttled. Pass infinity here, and set the retry timeout
+        # separately afterwards.
         super().__init__(
             bootstrap,
             CLIENT_ID,

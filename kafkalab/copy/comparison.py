@@ -1,10 +1,10 @@
 """Compares a copied partition with its source, record by record. The same pass translates source offsets to target offsets.
 
-On the target, a record's producer sequence number is its index among the copied records. This remains true even if records are deleted or
-other producers write to the partition. Source records have no such number, so each source record is assigned the lowest possible index.
+On the target, a copied record's producer sequence number gives its index in the copy, even if records are deleted or other producers write
+to the partition. Source records carry no such index, so the comparison assumes the lowest index that each record could have.
 
-The match is exact if the source still has every copied record, or has no offset gaps. Otherwise, a translated offset can be too low, but
-never too high.
+Offset translation is exact if the source still has every copied record, or if its offsets have no gaps. Otherwise, a translated offset can
+be too low, but never too high.
 """
 
 from __future__ import annotations
@@ -34,9 +34,9 @@ class PartitionComparison:
     """The target offset for each requested source offset."""
     source_count: int = 0
     target_count: int = 0
-    """The number of copied records that still exist. The source and the target are counted separately."""
+    """The number of copied records that still exist on the source and on the target, respectively."""
     foreign_count: int = 0
-    """The number of records that other producers wrote between the copied records."""
+    """The number of records from other producers that are interleaved with the copied records."""
     has_new_timestamps: bool = False
 
     def run(self, offsets: Collection[int], on_step: Callable[[int], None]) -> None:
@@ -100,7 +100,7 @@ class PartitionComparison:
         target.
         """
         bookmark = self.transfer.bookmark
-        # Each source offset holds at most one record, so the number of remaining offsets gives a lower bound for the index.
+        # There cannot be more records left than source offsets. This gives a lower bound for the record's index in the copy.
         self._index = max(self._index, bookmark.copied - max(0, bookmark.source_end - offset))
         self._seek(self._index)
         return (
@@ -138,7 +138,7 @@ class PartitionComparison:
     def _match(self, offset: int, timestamp: int, body: bytes) -> bool:
         """Compare a source record with the next copied record on the target, and advance past that record.
 
-        Return False if the records differ. This can happen if the original of the copied record has since been deleted from the source.
+        Return False if the records differ. This can happen if a record was deleted from the source after it was copied.
         """
         target_offset = self._advance_to(offset)
         if self._index >= self.transfer.bookmark.copied:

@@ -110,10 +110,10 @@ def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source
 
 
 def _key_differences(transfer: PartitionTransfer, source: range, target: range, *, may_have_expired: bool) -> Iterator[Difference]:
-    """Compare the live keys (keys that have a value) of a compacted partition on the source and the target. This is the only way to detect
-    a tombstone that was removed before it could be copied.
+    """Compare the keys that currently have a value in a compacted partition on the source and the target. This is the only way to detect
+    that a tombstone was removed before it could be copied.
 
-    Both logs are read to the end, because a key's record in the copied range may have been compacted away in favor of a later record.
+    Both logs are read to the end, because compaction may have removed a record from the copied range if a later record has the same key.
     """
     partition, bookmark = transfer.partition, transfer.bookmark
     is_stale: dict[bytes, bool] = {}

@@ -24,7 +24,8 @@ class CopyOptions:
     topics: Sequence[str] = ()
     """The topics to copy; all topics by default.
 
-    Topics that hold a service's state are copied only if listed by their exact name. Kafka's internal topics are never copied.
+    Topics that store the internal state of a service, such as Kafka Connect, are copied only if listed by their exact name. Kafka's
+    internal topics are never copied.
     """
     records: bool = False
     last: int | None = None
@@ -34,8 +35,8 @@ class CopyOptions:
     groups: Sequence[str] = ()
     acls: bool = False
     replication_factor: int | None = None
-    """The replication factor for new topics. Defaults to the source topic's replication factor, with the target's default as the lower
-    bound and the target's broker count as the upper bound.
+    """The replication factor for new topics. By default, the source topic's replication factor is used. It is raised to the target
+    cluster's default if it is lower, and capped at the number of target brokers.
     """
     into_existing: bool = False
     """Allow appending to topics that already exist on the target."""
@@ -140,7 +141,7 @@ class CopiedTopic:
 
 @dataclass
 class CopyPlan:
-    """What a copy will do. A plan can run only if it has no ``problems``."""
+    """Describes what a copy operation will do. The plan can be executed only if ``problems`` is empty."""
 
     source: CopySide
     target: CopySide

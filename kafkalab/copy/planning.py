@@ -46,7 +46,7 @@ def plan_copy(
 ) -> CopyPlan:
     """Plan a copy without changing either cluster.
 
-    :param on_progress: called while the plan waits for a quota or searches the records for schema ids.
+    :param on_progress: called when planning is throttled by a quota, and while records are being scanned for schema ids.
     :param wish: the former name of ``options``.
     :raises CopyError: if a cluster cannot be read, or if source and target are the same cluster.
     """
@@ -200,8 +200,8 @@ class _Planner:
                 "{topic} has {count} partitions on the source but only {found} on the target. Add partitions to the target."
             )
             raise CopyError(text.format(topic=topic.name, count=topic.partitions, found=len(existing.partitions)))
-        # Copy progress is stored in committed offsets, which can expire or be reset for individual partitions. Even in a resumed topic,
-        # some partitions may have no saved progress.
+        # Some partitions may have no saved progress even if the rest of the topic does. Progress is stored in committed offsets, which can
+        # expire or be reset individually.
         untracked = log_ranges(self._target, [partition for partition in topic.ranges if partition not in topic.resumed])
         count = sum(map(len, untracked.values()))
         if any(self._overlaps(partition, topic.ranges[partition], offsets) for partition, offsets in untracked.items() if offsets):

@@ -56,7 +56,7 @@ class CopyReport:
 
     created: list[str] = field(default_factory=list)
     arrived: dict[str, int] = field(default_factory=dict)
-    """The number of acknowledged records per topic, including earlier runs."""
+    """The number of records that the target has acknowledged for each topic, including records copied in earlier runs."""
     equal: dict[str, int] = field(default_factory=dict)
     """The number of records per topic that were verified to be identical on the source and the target."""
     groups: list[str] = field(default_factory=list)
@@ -221,9 +221,9 @@ class _CopyRun:
         if any(topic.ranges for topic in plan.topics):
             with at(TARGET, plan.bookmark_group):
                 bookmarks = load_bookmarks(target, plan.bookmark_group)
-        # These clients ignore cancellation, so that creating a topic and saving its bookmarks cannot be separated. If a topic were created
-        # without saving its bookmarks, the next run would not know that this copy created it. Topic creation has its own client, so that
-        # throttling does not delay saving the bookmarks of other topics.
+        # These clients ignore cancellation, so that the copy cannot be interrupted between creating a topic and saving its bookmarks.
+        # Without the bookmarks, the next run would not know that the topic was created by this copy. Topics are created with a separate
+        # client, so that bookmarks can still be saved while topic creation is throttled.
         with plan.target.client(TIMEOUT_S, None) as creator, plan.target.client(TIMEOUT_S, None) as writer:
             creator.on_wait = self._on_wait
             self._run_in_parallel(
@@ -283,8 +283,8 @@ class _CopyRun:
                 if error.error not in (*REJECTIONS, Errors.TOPIC_AUTHORIZATION_FAILED):
                     raise
                 del topic.restore[key]
-                # Only the timestamp type is critical here. LogAppendTime would silently overwrite the record timestamps, whereas a
-                # timestamp limit causes visible errors.
+                # A failed config change is fatal only for the timestamp type, because LogAppendTime would silently overwrite the record
+                # timestamps. A timestamp limit that stays in effect causes visible errors instead.
                 if key == TIMESTAMP_TYPE:
                     text = translatable(
                         "{topic}: timestamps cannot be preserved ({error}). To accept new timestamps, use --drop-config {key}."
@@ -315,7 +315,7 @@ class _CopyRun:
                     )
                     configs = config_text({key: ANY_TIMESTAMP[key] for key in topic.restore})
                     self._report.problems.append(text.format(topic=topic.name, configs=configs, error=error))
-                    # The target may be unreachable, so do not wait again for each remaining topic.
+                    # The target may be unreachable, so disable retries instead of waiting for a timeout on each remaining topic.
                     target.timeout_s = 0
             if restored:
                 # A failure to update the bookmarks is harmless. The next run will see that the configs have already been restored.
@@ -383,8 +383,8 @@ class _CopyRun:
         try:
             with at(TARGET, group):
                 for partition, current in committed_offsets(self._target, group).items():
-                    # Overwrite the group's existing offset only if it is between the first copied record and the new offset. Overwriting
-                    # any other offset would make the group reread records or skip records from other producers.
+                    # Overwrite the group's existing offset only if it is between the first copied record and the new offset. Otherwise, the
+                    # group would either reread records or skip records that other producers wrote.
                     if (
                         partition in wanted
                         and not self._transfers[partition].bookmark.target_start <= current.offset <= wanted[partition].offset

@@ -141,7 +141,8 @@ class _SchemaPlanner:
         if len(ids) == MISSES_MAX:
             text = translatable("{subject}: stopped looking for schemas because {count} schema IDs were not found in the source registry.")
         self._plan.notes.append(text.format(subject=subject, id=ids[0], count=len(ids)))
-        # Report a difference only if the subject exists. Otherwise, the data is probably in another binary format.
+        # Count this as a difference between the clusters only if the subject exists. Otherwise, the data is probably in some other binary
+        # format that only appears to contain a schema id.
         if self._source.numbers(subject):
             self._plan.differences.append(self._plan.notes[-1])
 
@@ -150,7 +151,8 @@ class _SchemaPlanner:
         number = self._source.id_of(schema_id) if isinstance(schema_id, UUID) else schema_id
         if number is None or number > NUMBER_MAX or not (uses := self._source.uses(number)):
             return False
-        # Prefer the topic's subject, then a subject from another naming strategy, and only then the subject of another topic.
+        # Prefer this topic's own subject, followed by a subject that uses a different naming strategy. Use another topic's subject only as
+        # a last resort.
         use = min(uses, key=lambda use: (use.subject != subject, use.subject.endswith(("-key", "-value")), -use.version))
         self._needed.append(self._source_version(use.subject, use.version))
         if isinstance(schema_id, UUID):
@@ -227,7 +229,9 @@ class _SchemaPlanner:
         return "" if mode else NO_IMPORT_MODE
 
     def _is_equal(self, version: Version, other: Content) -> bool:
-        """Whether a source version has the given content. Different registries may format the same schema differently."""
+        """Whether a schema version from the source registry is equivalent to the given schema. Different registries may format the same
+        schema differently.
+        """
         own = version.content
         referenced = {(name, *_key(target)) for name, target in self._references(version).items()}
         is_pinned_copy = referenced == {(reference.name, reference.subject, reference.version) for reference in other.references}

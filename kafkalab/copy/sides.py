@@ -26,7 +26,7 @@ _USER_INFO: Final = "basic.auth.user.info"
 
 
 class CopyError(ClientError):
-    """A copy cannot be planned or cannot continue."""
+    """Raised when a copy operation cannot be planned or cannot continue."""
 
 
 class CopySide(NamedTuple):
@@ -50,7 +50,7 @@ class CopySide(NamedTuple):
 
 
 def registry_address(url: str, properties_file: str = "") -> RegistryAddress:
-    """Parse a registry URL. If it contains no login, the login is read from the cluster's client properties.
+    """Parse a schema registry URL. If the URL contains no credentials, they are read from the cluster's client properties.
 
     :raises ValueError: if the URL is invalid.
     :raises ConfigError: if the properties cannot be read.

@@ -102,8 +102,8 @@ class ConfigPlanner:
     def plan_existing(self, topic: CopiedTopic, source: Mapping[str, Setting], bookmarks: Collection[Bookmark]) -> list[str]:
         """Add a note to the copy plan for each config that differs between the source topic and an existing target topic.
 
-        Return the notes for differences that make the copy incomplete. A difference in cluster defaults does not count. Temporary config
-        changes are planned only if an earlier copy created the topic.
+        Return only the notes that mean the copy will be incomplete, which excludes differences between the two clusters' defaults. The
+        topic's configs are temporarily changed only if it was created by an earlier copy operation.
         """
         described = describe_topic(self._target, topic.name)
         values, effective = values_of(source), values_of(described)
@@ -111,7 +111,8 @@ class ConfigPlanner:
         if any(bookmark.is_created for bookmark in bookmarks):
             self._relax_timestamps(topic, values, effective, overrides)
             for bookmark in bookmarks:
-                # Older KafkaLab versions did not store the original values, and restored the source topic's values instead.
+                # Bookmarks from older KafkaLab versions do not contain the original config values. Fall back to the source topic's values,
+                # as those versions did.
                 originals = values if bookmark.restore is None else bookmark.restore
                 for key, relaxed in ANY_TIMESTAMP.items():
                     if overrides.get(key) == relaxed and originals.get(key, relaxed) != relaxed:
@@ -244,8 +245,8 @@ class ConfigPlanner:
         for key, relaxed in ANY_TIMESTAMP.items():
             if effective.get(key, relaxed) == relaxed or self._options.drops(key):
                 continue
-            # The limit on future timestamps matters only if the target is stricter than the source. The source has already accepted these
-            # timestamps, and a future timestamp only gets closer to the current time.
+            # Relax the limit on future timestamps only if the target is stricter than the source. The timestamps were within the source's
+            # limit when they were written, and they can only be less far in the future now.
             if key != FUTURE_LIMIT or int(effective[key]) < int(source.get(key, relaxed)):
                 topic.suspended[key] = relaxed
                 topic.restore[key] = overrides.get(key)

@@ -1,8 +1,8 @@
 """Copies the records of one partition exactly once.
 
-Batches are sent by an idempotent producer. The producer id and each batch's bounds are first saved in a progress bookmark. If a response is
-lost or the process is killed, the target's log shows whether the batch arrived. If the first attempt is still in flight, the broker
-recognizes a resend by its sequence numbers.
+Batches are sent by an idempotent producer. Before a batch is sent, its offset range and the producer id are saved in a progress bookmark.
+If a response is lost or the process is killed, the target's log shows whether the batch arrived. If the first attempt is still in flight,
+the broker deduplicates the retry by its sequence numbers.
 
 Transactions are not used. They would leave aborted duplicates in the log, and most consumers read aborted records.
 """
@@ -43,7 +43,9 @@ class PartitionTransfer:
     on_wait: Callable[[str], None]
 
     def run(self, source_end: int, batch_bytes_max: int, on_step: Callable[[], None]) -> None:
-        """Copy up to a source offset. ``on_step`` is called between batches, and may raise."""
+        """Copy records up to the given source offset. ``on_step`` is called between batches, and can raise an exception to abort the
+        copy.
+        """
         with at(SOURCE, self.partition):
             if not self._has_arrived():
                 self._resend()
@@ -127,8 +129,8 @@ class PartitionTransfer:
                     foreign += batch.header.last_offset_delta + 1
             if [header.last_offset_delta + 1 for header in own] not in ([], [bookmark.next_count]):
                 raise ClientError(_LOG_MISMATCH)
-        # Count offsets instead of looking for the batch. Retention or compaction may have removed the batch, but its offsets are never
-        # reused.
+        # Check how far the offsets have advanced instead of looking for the batch itself. Retention or compaction may have removed the
+        # batch, but its offsets are never reused.
         if len(since) - foreign < bookmark.next_count:
             return False
         self._advance(own[0].next_offset if own else since.start + bookmark.next_count)

@@ -16,7 +16,7 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
 
-# Undocumented Lab attributes from version 0.1.0 that are kept for compatibility. They are grouped by the object that now defines them.
+# Undocumented Lab attributes that are kept for compatibility with version 0.1.0, grouped by the object they have moved to.
 _HOST_MEMBERS: Final = ("access", "is_closing", "own_bootstrap_servers", "reach", "wait_until_all_gone")
 _PRIVATE: Final = ("has_own_process", "has_window", "options", "wait_for_levels")
 
@@ -35,26 +35,31 @@ class Lab(LocalCluster):
     :param data_dir: where nodes keep their files; None uses a temporary directory that is deleted on close.
     :param isolation: ``thread`` runs all nodes in this process, ``process`` runs each in a separate process.
     :param config: broker configs, keyed by Kafka config name.
-    :param combined: every node is both broker and controller.
+    :param combined: whether every node acts as both a broker and a controller.
     :param racks: rack names, assigned to brokers round-robin in id order.
-    :param port: broker *i* listens on port + i - 1; 0 picks free ports, as does None unless ``listeners`` in ``config`` specifies ports.
-    :param host: the address or host name that brokers listen on, ``0.0.0.0`` for all; by default only local clients can connect.
+    :param port: the first broker's port. Broker *i* listens on port + i - 1. Pass 0 to pick free ports. None also picks free ports, unless
+        ``listeners`` in ``config`` specifies them.
+    :param host: the address or host name that brokers listen on. Use ``0.0.0.0`` to listen on all interfaces. By default, only local
+        clients can connect.
     :param advertised_host: the host that brokers advertise to clients, if different from ``host``.
     :param log_dirs: the number of log directories per node; the first holds the metadata log.
-    :param secure: enable TLS, users and the authorizer; see :meth:`client_config`. None keeps the data directory's previous mode.
-    :param kafka_version: offer clients only the APIs and versions of this release, such as ``"2.8"`` or ``"3.x"``.
+    :param secure: enable TLS, user authentication and the authorizer (see :meth:`client_config`). If None, the setting last used with this
+        data directory applies.
+    :param kafka_version: limit clients to the APIs and API versions that this Kafka release supports, for example ``"2.8"`` or ``"3.x"``.
     :param capture_mb: the buffer size for :meth:`requests`; 0 disables capture.
-    :param record: a recording for ``kafkalab open``, such as ``run.kafkalab``, which is written as the cluster runs.
-    :param record_contents: False omits record keys, values and headers, and the data of user-created znodes, from the recording.
-    :param zookeeper: run in ZooKeeper mode with 1, 3 or 5 ZooKeeper nodes and a broker as the controller; see :attr:`zookeeper_connect`.
-        ``controllers`` is then the number of controllers that a migration to KRaft adds.
+    :param record: the file to record to while the cluster runs, such as ``run.kafkalab``. View the recording with ``kafkalab open``.
+    :param record_contents: if False, the recording omits record keys, values and headers, as well as the data in user-created znodes.
+    :param zookeeper: the number of ZooKeeper nodes (1, 3 or 5). If set, the cluster runs in ZooKeeper mode, and one of the brokers acts as
+        the controller. See :attr:`zookeeper_connect`. In this mode, ``controllers`` is the number of controllers to add when migrating to
+        KRaft.
     :param zookeeper_port: the client port of the first ZooKeeper node; the others use consecutive ports. 0 picks free ports.
-    :param identify_processes: False names applications after their client ids, without looking up local processes.
+    :param identify_processes: if False, local processes are not looked up, and applications are named after their client ids.
     :param control: serve the control API at :attr:`control_url`, and list the lab in ``kafkalab ps``.
     :param control_port: the port of the control API; 0 picks a free port. Any other value implies ``control``.
-    :param schema_registry: run a schema registry at :attr:`schema_registry_url`. None keeps the data directory's previous setting.
-    :param schema_registry_port: the registry's port, which implies ``schema_registry``. The default is 8081 if the brokers have fixed
-        ports, and a free port otherwise.
+    :param schema_registry: run a schema registry at :attr:`schema_registry_url`. If None, the setting last used with this data directory
+        applies.
+    :param schema_registry_port: the schema registry's port. Setting it implies ``schema_registry``. The default is 8081 if the brokers have
+        fixed ports, and a free port otherwise.
     """
 
     def __init__(

@@ -42,17 +42,17 @@ class Baseline(NamedTuple):
     """A saved copy of a cluster's metadata, to which the cluster can later be reset."""
 
     structure: object
-    """The features, voters and brokers. A reset cannot restore these, so they are used only to detect changes."""
+    """The cluster's features, voters and brokers. A reset cannot restore these, so they are saved only to detect whether they have
+    changed.
+    """
     topics: dict[str, list[MetadataRecord]]
     """Each topic's TopicRecord, followed by its partition and config records."""
     entries: dict[MetadataRecord, MetadataRecord]
-    """The metadata records for quotas, ACLs, credentials, tokens and non-topic configs. Each key is a record, and its value is the record
-    that reverts it.
-    """
+    """The metadata records for quotas, ACLs, credentials, tokens and non-topic configs. Maps each record to the record that undoes it."""
 
 
 class Usage(NamedTuple):
-    """The state that clients have left behind on a node: records in topics, and group members."""
+    """Describes what clients have left behind on a node: which topics contain records, and whether any group has members."""
 
     written: frozenset[str]
     """The topics that contain records."""

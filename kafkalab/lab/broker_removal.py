@@ -126,8 +126,8 @@ class BrokerRemoval:
             translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id), self._request_s
         ) as client:
             ask_controller(client, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, done=Errors.BROKER_ID_NOT_REGISTERED)
-        # Wait until telemetry shows the broker as unregistered. No new replicas can be assigned to the broker after that, so telemetry then
-        # includes all of its partitions.
+        # Wait until telemetry shows the broker as unregistered. No new replicas can be assigned to an unregistered broker, so the list of
+        # its partitions in telemetry is complete at that point.
         self._wait_for_levels(lambda levels: BrokerKey(self._broker_id) not in levels, REQUEST_S_MIN)
 
     @property

@@ -89,7 +89,7 @@ class Parameter:
 
     @property
     def usage(self) -> str:
-        """The parameter as shown in a text command's usage line."""
+        """The text that represents this parameter in the command's usage line."""
         if self.kind is Kind.FLAG:
             text = self.word
         elif self.kind is Kind.SETTINGS:
@@ -195,12 +195,12 @@ class Command:
 
     @property
     def title(self) -> str:
-        """The command's generic label in the UI, which is shown before its arguments are known."""
+        """The label that the UI shows for the command before its arguments are known."""
         return self.marks.title
 
     @property
     def is_local_only(self) -> bool:
-        """Whether the control API accepts this command only when bound to a loopback address."""
+        """Whether this command is local-only, meaning that the control API rejects it unless the API is bound to a loopback address."""
         return self.marks.is_local_only
 
     @property

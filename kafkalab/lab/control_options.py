@@ -1,4 +1,4 @@
-"""The options of a cluster's control API."""
+"""Options for a cluster's control API."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from kafkalab.lab.plan.ports import PORT_MAX
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ControlOptions:
-    """Options that set the control API's address and the cluster's entry in ``kafkalab ps``.
+    """Options that determine the control API's address and how the cluster appears in ``kafkalab ps``.
 
     :raises HostError: if the port is invalid.
     """

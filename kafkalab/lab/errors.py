@@ -14,7 +14,7 @@ class HostError(Exception):
 
 
 class InvalidArgument(HostError, ValueError):
-    """An argument is outside its valid range, regardless of the cluster's state."""
+    """Raised if an argument is out of range. Such an argument is invalid no matter what state the cluster is in."""
 
 
 class RuleRejected(HostError, ValueError):
@@ -35,8 +35,8 @@ class PortInUse(HostError):
     """A broker's port is in use by another process."""
 
     def __init__(self, host: str, port: int, proposed_port: int | None, count: int, *, listener: str | None = None) -> None:
-        """If the port comes from the broker config, ``listener`` is the name of the listener. If the port comes from a cluster option,
-        ``listener`` is None.
+        """``listener`` names the listener whose config specifies the port. It is None if the port was set through a cluster option
+        instead.
         """
         if proposed_port is None:
             way_out = translatable("No free port range was found near that port.")
@@ -55,7 +55,7 @@ class PortInUse(HostError):
         super().__init__(text.format(port=port, host=host, listener=listener, reason=way_out))
         self.port = port
         self.proposed_port = proposed_port if listener is None else None
-        """A free port to use instead; None if the port comes from the broker config."""
+        """A free port to suggest as an alternative, or None if the conflicting port was set in the broker config."""
 
 
 class ZooKeeperPortInUse(PortInUse):
@@ -71,7 +71,7 @@ class ZooKeeperPortInUse(PortInUse):
 class DataDirInUse(HostError):
     """The data directory is in use by another process.
 
-    :param has_window: the other process is the KafkaLab desktop app.
+    :param has_window: whether the process that is using the directory is the KafkaLab desktop app.
     """
 
     def __init__(self, path: str, pid: int | None, *, has_window: bool = False) -> None:

@@ -26,7 +26,7 @@ def plan_evacuation(broker_id: int, levels: Levels, running: Collection[int]) ->
     their targets, so an interrupted removal resumes where it stopped.
 
     :param running: the running nodes. The controller's metadata is not enough, because it lists a killed broker as alive for a while.
-    :raises HostError: if a partition would lose a replica or records.
+    :raises HostError: if the removal would leave a partition with fewer replicas or cause data loss.
     """
     view = LevelView(levels)
     brokers = {key.broker_id: level for key, level in view.of(BrokerKey).items()}

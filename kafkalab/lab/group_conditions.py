@@ -54,7 +54,8 @@ def why_lagging(cluster: ClusterSnapshot, group_id: str, topic: str | None, read
 def _has_records(state: PartitionSnapshot, offset: int, read: ReadRecords) -> bool:
     """Whether a partition has any consumable records at or after ``offset``.
 
-    Transaction markers and aborted records do not count, because many clients never commit past them at the end of a log.
+    Transaction markers and aborted records do not count. When these are at the end of a log, many clients never commit an offset beyond
+    them.
     """
     while offset < state.high_watermark:
         try:

@@ -50,7 +50,8 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
 
 def _ensemble_unhealthy_reason(servers: Sequence[int], view: LevelView, *, needs_all: bool) -> str | None:
     known = {node_id: level for node_id in servers if (level := view.get(EnsembleKey(node_id))) is not None}
-    # Consider only the servers in the newest epoch. An isolated former leader still reports itself as the leader until syncLimit expires.
+    # Ignore ZooKeeper servers that are still in an older epoch. An isolated former leader keeps reporting itself as the leader until
+    # syncLimit expires.
     epoch = max((level.epoch for level in known.values()), default=0)
     states = {node_id: level.state for node_id, level in known.items() if level.epoch == epoch}
     if servers and "leading" not in states.values():
@@ -62,8 +63,7 @@ def _ensemble_unhealthy_reason(servers: Sequence[int], view: LevelView, *, needs
 def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:
     """Return the reason the cluster can never become ready, or None if it may still become ready.
 
-    A cluster needs at least one broker. It also needs a majority of its controllers and a majority of its ZooKeeper servers, where
-    applicable.
+    A cluster needs at least one broker. If it has controllers or ZooKeeper servers, it also needs a majority of each.
     """
     for role, nouns in _NODES_OF_ROLES:
         mine = [node for node in nodes if role in node.roles]

@@ -102,8 +102,8 @@ _log = logging.getLogger(logger_name(__name__))
 LEVELS_WAIT_S: Final = 1.0
 LISTENING_RETRY_S: Final = 0.002
 MANY_LOGS: Final = 200
-"""If the total number of logs reaches this threshold, the brokers are not started until a controller is active. Loading this many logs
-takes longer than a controller election.
+"""If the cluster has at least this many logs, the brokers are not started until a controller is active. At this size, loading the logs
+takes longer than electing a controller.
 """
 ACTIVE_CONTROLLER_WAIT_S: Final = 3.0
 SWITCH_INTERVAL_S: Final = 0.0001
@@ -113,9 +113,10 @@ The interval is short because the calling application may have a CPU-bound threa
 after every system call.
 """
 OWN_PROCESS_SWITCH_INTERVAL_S: Final = 0.002
-"""The GIL switch interval for a process that runs only nodes.
+"""The GIL switch interval to use when the process is dedicated to running nodes.
 
-Waiting threads wake up once per interval, so a short interval is costly. At 0.1 ms, offset commits under load took twice as long.
+A short interval is expensive, because every waiting thread wakes up once per interval. With an interval of 0.1 ms, offset commits took
+twice as long under load.
 """
 READY_TOPIC: Final = "__kafkalab_ready"
 """A temporary topic for the readiness check, which produces one record to it."""
@@ -127,7 +128,8 @@ HOST_LOCK_FILE: Final = ".kafkalab.lock"
 
 
 class LocalCluster(RecordedCommands, ClusterInterface):
-    """A cluster that runs on this machine. All members without a leading underscore are public API through :class:`kafkalab.Lab`.
+    """A cluster that runs on this machine. :class:`kafkalab.Lab` exposes every member without a leading underscore, so those members are
+    part of the public API.
 
     :param has_own_process: whether the process is dedicated to the cluster.
     :param has_window: whether the cluster is open in the desktop app. This is recorded in the data directory's lock file, where other
@@ -153,7 +155,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         self._listeners = options.check()
         self._settings = node_settings(options.config, options.brokers, on_zookeeper=bool(options.zookeeper))
         self.hub: Final = TelemetryHub()
-        """The telemetry of all nodes."""
+        """The hub that collects telemetry from all nodes."""
         self._ring = self.hub.requests
         self._findings = FindingsWatch(self.hub, lambda: None if self._registry is None else self._registry.loaded_state())
         self._ledger = LedgerWatch(self.hub, self._findings.take_ledger)
@@ -270,8 +272,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
     def _await_active_controller(self) -> None:
         """Wait briefly until a controller is active and has loaded the broker registrations.
 
-        All nodes share the GIL, so starting brokers with many logs too early would delay the controller election. It would also delay the
-        expiry of previously killed brokers' sessions, because their timeouts start only after the election.
+        All nodes share the GIL, so brokers that are loading many logs would slow down the controller election. The sessions of previously
+        killed brokers would then also expire later, because session timeouts do not start until a controller is elected.
         """
         with self._levels_until(time.monotonic() + ACTIVE_CONTROLLER_WAIT_S, kinds=(BrokerKey,)) as versions:
             for brokers in versions:
@@ -285,8 +287,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         :raises HostError: on timeout. The message says which condition was not met.
         """
         deadline = time.monotonic() + timeout
-        # Brokers that were killed have to wait for their old sessions to expire. Use that time to compile the protocol codecs for the
-        # readiness check.
+        # Brokers that were killed cannot come back online until their old sessions expire. In the meantime, compile the protocol codecs
+        # that the readiness check needs.
         for api_key in (ApiKey.CREATE_TOPICS, ApiKey.METADATA, ApiKey.PRODUCE, ApiKey.DELETE_TOPICS):
             make_ready(api_key, preferred_version(api_key))
         self._wait_until_healthy(deadline, partitions=False, only_running=True)
@@ -489,7 +491,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
     def _java_surroundings(self) -> JavaSurroundings:
         from kafkalab.lab.java.supervisor import JavaSurroundings
 
-        # Do not run Connect workers in the current working directory, because users of the desktop app would not know where to find the
+        # In the desktop app, do not run Connect workers in the current working directory, because users would not know where to find the
         # workers' files.
         temporary = None if self._options.data_dir else self.data_dir / "connect-files"
         return JavaSurroundings(
@@ -502,7 +504,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         )
 
     def _service_replicas(self) -> int:
-        """Return the replication factor for the topics of Connect, Streams and the schema registry."""
+        """Return the replication factor for topics used by Connect, Streams and the schema registry."""
         return max(1, min(3, sum(not self._supervisor.is_down(node_id) for node_id in self.broker_ids)))
 
     def _own_registry(self) -> RegistryService:
@@ -572,7 +574,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             self._migration.report()
 
     def _drop(self, node_id: int) -> None:
-        """Stop and remove a node that is no longer in the cluster layout, and clear its link faults."""
+        """Stop and remove a node that is no longer in the cluster layout, and clear any network faults that involve it."""
         if not self._supervisor.is_down(node_id):
             self._supervisor.stop(node_id)
         self._links.heal(node_id, None)

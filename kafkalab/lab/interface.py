@@ -1,4 +1,4 @@
-"""The command and query interface of a KafkaLab cluster, and a base class for proxies that forward these calls."""
+"""The interface for running commands and queries on a KafkaLab cluster, and a base class for proxies that forward these calls."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class ClusterProxy(ForwardedCommands, ClusterInterface):
         raise NotImplementedError
 
     def execute(self, call: Call) -> Any:
-        """Run a command on the real cluster."""
+        """Forward a command to the underlying cluster."""
         return self.forward(call.name, *call.args, **call.named)
 
 

@@ -98,7 +98,7 @@ class ClusterMigration:
         return ClusterModes(brokers, controllers, tuple(node.node_id for node in plan.zookeepers))
 
     def report(self) -> None:
-        """Report each node's metadata mode and the progress of the migration command to telemetry."""
+        """Publish telemetry with each node's metadata mode and the progress of the migration command."""
         step, node_ids = (None, ()) if self._move is None else (self._move.step, self._move.node_ids)
         level = MigrationLevel(modes=self._modes, is_busy=self._running.locked(), step=step, node_ids=node_ids, obstacle=self._obstacle)
         self._hub.level(MigrationKey(), level)

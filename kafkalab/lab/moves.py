@@ -32,7 +32,7 @@ from kafkalab.engine.common.texts import translatable
 WAIT_INTERVAL_S: Final = 0.1
 WATCH_INTERVAL_S: Final = 0.5
 STALE_S: Final = 5.0
-"""The period after a config change during which a broker may still report the old value."""
+"""How long a broker may keep reporting the old value after a config change."""
 
 
 class ReplicaMoves:
@@ -46,9 +46,9 @@ class ReplicaMoves:
         """
         self._topics: dict[str, Changes] = {}
         self._brokers: dict[int, Changes] = {}
-        """The throttled topics and brokers, with the configs to restore."""
+        """The topics and brokers that are currently throttled, each mapped to the config changes that undo its throttle."""
         self._restored: dict[str | int, tuple[float, Changes]] = {}
-        """Records the most recent config restore for each topic and broker, as a (time, restored values) pair."""
+        """Records when each topic's or broker's configs were last restored, as a (time, restored values) pair."""
         self._is_watched = False
 
     def start(self, client: KafkaClient, plan: Plan, bytes_per_second: int | None) -> None:
@@ -75,7 +75,7 @@ class ReplicaMoves:
         self._remove_finished_throttles(client)
 
     def cancel(self, client: KafkaClient, topic: str | None) -> None:
-        """Cancel the reassignments of one topic, or of all topics if ``topic`` is None."""
+        """Cancel ongoing reassignments for one topic, or for all topics if ``topic`` is None."""
         reassign(client, {partition: None for partition in list_moves(client) if topic in (None, partition.topic)})
         self._remove_finished_throttles(client)
 
@@ -142,8 +142,8 @@ class ReplicaMoves:
             alter_topics(client, {topic: self._topics[topic] for topic in existing})
             for topic in ended:
                 self._restored[topic] = time.monotonic(), self._topics.pop(topic)
-        # Restore the broker configs only when no reassignment is left. A broker has one throttle rate for all reassignments, including any
-        # that other clients started.
+        # Restore the broker configs only after all reassignments have finished. A broker's throttle rate is shared by all reassignments,
+        # including any that other clients started.
         for broker in () if moving else sorted(self._brokers):
             # This config change must be sent to the broker itself. If the broker is down, the monitoring thread retries later.
             with suppress(ConnectionFailed):

@@ -23,7 +23,7 @@ _TOPIC: Final = re.compile(
     re.ASCII,
 )
 _BETWEEN_SETTINGS: Final = re.compile(r",\s*(?=[\w.]+=)")
-"""Matches a comma that is followed by another key. Other commas are part of a value, as in ``cleanup.policy=compact,delete``."""
+"""Matches a comma that is followed by another config key. Any other comma is part of a value, as in ``cleanup.policy=compact,delete``."""
 
 
 class NewTopic(NamedTuple):
@@ -38,7 +38,7 @@ class NewTopic(NamedTuple):
 def parse_topic(text: str, *, on_zookeeper: bool = False) -> NewTopic:
     """Parse a topic definition of the form ``NAME[:PARTITIONS[:REPLICAS]][:KEY=VALUE,…]``.
 
-    As a shorthand for the cleanup policy, the config part can be just ``compact`` or ``delete``.
+    The config part can also be just ``compact`` or ``delete``, which is shorthand for setting ``cleanup.policy``.
 
     :raises ValueError: if the text is malformed or a config is invalid.
     """

@@ -50,12 +50,14 @@ class ClusterOptions:
     port: int | None = None
     """The first broker port. Broker *i* listens on port + i - 1.
 
-    With 0, brokers reuse their previous ports or pick free ports. With None, the ``listeners`` config determines the ports.
+    If the port is 0, brokers reuse their previous ports or pick free ones. If it is None, the ports come from the ``listeners`` config.
     """
     host: str | None = None
     """The address or host name that brokers listen on. None uses the broker config, falling back to loopback."""
     advertised_host: str | None = None
-    """The host that brokers advertise to clients. None uses the broker config, falling back to the listening host."""
+    """The host that brokers advertise to clients. If None, it comes from the broker config, or defaults to the host that brokers listen
+    on.
+    """
     data_dir: Path | None = None
     """Where nodes keep their files. None uses a temporary directory that is deleted with the cluster."""
     config: Mapping[str, str] = field(default_factory=dict)
@@ -87,14 +89,16 @@ class ClusterOptions:
     zookeeper_port: int = 0
     """The client port of the first ZooKeeper server. The other servers use consecutive ports.
 
-    With 0, servers reuse their previous ports or pick free ports.
+    If the port is 0, the servers reuse their previous ports or pick free ones.
     """
     connect: bool = False
     """Start a Connect worker once the cluster is ready. Its jars must already be available."""
     schema_registry: bool | None = None
     """Whether to run the schema registry. None keeps the setting that the data directory was last used with."""
     schema_registry_port: int | None = None
-    """The registry's port, or 0 for a free port. None uses the port saved in the data directory, or 8081 if the broker ports are fixed."""
+    """The schema registry's port, or 0 to pick a free port. If None, the port saved in the data directory is used. If no port is saved and
+    the brokers have fixed ports, the default is 8081.
+    """
     schema_registry_host: str | None = None
     """The address or host name that the registry listens on. None uses loopback."""
     schema_registry_compatibility: str = "BACKWARD"

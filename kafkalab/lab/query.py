@@ -27,7 +27,7 @@ class Query:
 def query(*, read_only: bool = True, local_only: bool = False) -> Callable[[F], F]:
     """Mark a method as a query. Its arguments and result must be JSON-serializable; see :mod:`kafkalab.lab.queries.serialization`.
 
-    :param read_only: False if the method changes state that affects other queries, such as ``clear_ledger``.
+    :param read_only: False if the method changes state that other queries depend on, as ``clear_ledger`` does.
     :param local_only: see :func:`~kafkalab.lab.command.command`.
     """
 

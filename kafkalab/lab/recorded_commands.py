@@ -82,7 +82,7 @@ class RecordedCommands(ClusterCommands, ClientFindings):
         super().clear_requests()
 
     def save_recording(self, path: str | os.PathLike[str]) -> None:
-        """Save the recording so far for ``kafkalab open``. Recording continues.
+        """Save everything recorded so far to a file that ``kafkalab open`` can read. This does not stop the recording.
 
         :raises HostError: if the cluster is not recording, or the file cannot be written.
         """
@@ -102,7 +102,7 @@ class RecordedCommands(ClusterCommands, ClientFindings):
             raise HostError(str(e)) from e
 
     def note_failure(self, title: str, detail: str = "") -> None:
-        """Mark the current time as a failure, so that the recording opens at this point. Does nothing if recording is off."""
+        """Record that a failure has just occurred, so that the recording opens at this point. Does nothing if recording is off."""
         if self._recorder is not None:
             self.flush_telemetry()
             self._recorder.note_failure(title, detail)
@@ -114,7 +114,7 @@ def _recorded(command: Command) -> Callable[..., Any]:
         run = getattr(super(RecordedCommands, self), command.name)
         if self._recorder is None or getattr(_THREAD, "is_in_command", False):
             return run(*args, **named)
-        # If the arguments cannot be formatted, let the command itself reject them.
+        # Arguments that cannot be formatted are invalid. Ignore the error here, and let the command itself reject them.
         with suppress(TypeError, ValueError, LookupError, AttributeError, HostError):
             text = command.call(*args, **named).text(self._name_of)
             self._recorder.note(CommandGiven(at_ms=time.time() * 1000, node_id=-1, name=command.name, text=text))

@@ -76,7 +76,7 @@ class PartitionSnapshot(ByFields):
     partition_epoch: int
     replicas: tuple[int, ...]
     isr: tuple[int, ...]
-    high_watermark: int  # as reported by the leader; -1 if there is no report from a leader
+    high_watermark: int  # as reported by the leader; -1 if no leader has reported it
     log_end_offsets: Mapping[int, int]  # keyed by broker id; offline brokers are omitted
     replica_states: Mapping[int, ReplicaSnapshot]
 
@@ -136,7 +136,7 @@ class ClusterSnapshot(ByFields):
     cluster_id: str
     bootstrap_servers: str
     controller: int  # the active controller (a broker in ZooKeeper mode); -1 if unknown
-    quorum_epoch: int  # the controller epoch in ZooKeeper mode
+    quorum_epoch: int  # in ZooKeeper mode, this holds the controller epoch
     nodes: tuple[NodeSnapshot, ...]
     topics: Mapping[str, TopicSnapshot]
     groups: Mapping[str, GroupSnapshot]

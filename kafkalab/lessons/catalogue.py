@@ -1,4 +1,4 @@
-"""Lists the built-in course and the lessons in a teacher's directory, without loading the engine."""
+"""Lists the built-in lessons and any custom lessons in a teacher's directory, without loading the engine."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ PARTS: Final[Mapping[str, str]] = {
     "java": translatable("Streams and Connect"),
     MYSTERIES: translatable("Mysteries"),
 }
-"""The titles of the course's parts, in order."""
+"""The title of each part of the built-in course, in order."""
 _IGNORED_PREFIXES: Final = (".", "~$")
-"""The name prefixes of hidden files and Word lock files."""
+"""File name prefixes that identify hidden files and Microsoft Word lock files."""
 _TRANSLATION: Final = re.compile(r".+\.[a-z]{2}")
 
 
@@ -124,7 +124,7 @@ def find_lesson(name: str, language: str = "en") -> LessonEntry:
 
 
 def original_of(path: Path, language: str) -> tuple[Path, str]:
-    """Return the lesson file that contains the commands, and the language to use.
+    """Resolve a lesson path to the original (untranslated) file, which contains the commands. Return that file and the language to use.
 
     If ``path`` is a translation, return the original lesson file and the language from the translation's file name.
     """

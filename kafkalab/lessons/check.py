@@ -109,8 +109,8 @@ def _verify_step(play: LessonPlay, ending: threading.Event) -> None:
     wrong_solutions = [wrong for wrong in step.wrong_solutions if not wrong.needs_restart]
     for wrong in wrong_solutions:
         _verify_rejected(play, wrong, ending)
-    # Ignore the warnings that are already showing. If the last wrong solution has no undo commands, its warning stays visible until the
-    # correct solution takes effect.
+    # Ignore warnings that are already visible. A warning caused by the previous wrong solution remains until the correct solution takes
+    # effect, unless the wrong solution has undo commands.
     with _collect_warnings(play, alarms, ignored=_warnings(play) if wrong_solutions else ()):
         _apply_solution(play, ending)
     _verify_solved(play)
@@ -206,8 +206,8 @@ def _warnings(play: LessonPlay) -> list[Surprise]:
 
 @contextmanager
 def _collect_warnings(play: LessonPlay, alarms: list[str], ignored: Sequence[Surprise] = ()) -> Iterator[None]:
-    """Collect the warnings that a learner would see, checking each time the cluster state is read. Warnings that appear between two
-    commands also count, because a learner enters commands one at a time.
+    """Collect the warnings that a learner would see, checking each time the cluster state is read. This includes warnings that appear only
+    between two commands, because a learner enters commands one at a time and would see them too.
     """
 
     def collect() -> None:

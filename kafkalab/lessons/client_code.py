@@ -15,7 +15,7 @@ from kafkalab.workload.programs.settings import SETTINGS
 from kafkalab.workload.programs.spec import ProgramSpec
 
 LISTED_MAX: Final = 5
-"""The maximum number of records that generated code lists individually. For more records, the code sends the first record repeatedly in a
+"""The maximum number of records to list individually in generated code. Above this limit, the code sends the first record repeatedly in a
 loop.
 """
 ENDLESS_COUNT: Final = 1_000

@@ -60,7 +60,7 @@ class Condition:
         )
 
     def describe(self, situation: Situation) -> str:
-        """Format the condition with its current values, for the lesson's author."""
+        """Format the condition together with the current values of its operands, to help the lesson's author debug it."""
         comparisons = [comparison for all_of in self.alternatives for comparison in all_of]
         readings = [comparison.reading for comparison in comparisons] + [
             part for comparison in comparisons for part in comparison.wanted.parts
@@ -75,7 +75,7 @@ class Condition:
 def read_condition(words: Sequence[Phrase], names: Names) -> Condition:
     """Parse a condition.
 
-    :raises ValueError: if the condition is invalid. The message gives the closest valid word or the expected syntax.
+    :raises ValueError: if the condition is invalid. The message suggests the closest match or shows the expected syntax.
     """
     return Condition(tuple(tuple(_read_comparison(clause, names) for clause in _split(all_of, "and")) for all_of in _split(words, "or")))
 

@@ -29,8 +29,8 @@ def at_line(path: Path, line: int) -> Iterator[None]:
 
 
 def unknown_word(word: str, valid: Collection[str]) -> ValueError:
-    """Build the error for an unrecognized word."""
-    # Imported lazily, because the app lists lessons before it loads the protocol.
+    """Build the error for an unrecognized keyword or name in a lesson file."""
+    # Imported lazily, so that the app can list lessons before it has loaded the Kafka protocol modules.
     from kafkalab.engine.protocol.names import nearest
 
     text = translatable("'{word}' is not valid here. Did you mean '{nearest}'?")

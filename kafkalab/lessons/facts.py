@@ -89,7 +89,7 @@ class Facts:
 
     @property
     def rows(self) -> list[Row]:
-        """The client requests, in order of completion."""
+        """The captured client requests, in the order in which they completed."""
         return self.observer.rows.until(self.rows_end)
 
     def ask(self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:

@@ -27,7 +27,7 @@ class GlossaryTerm(NamedTuple):
     """The term's name and synonyms."""
     lesson: str
     page: str
-    """The manual page for a term that no lesson covers."""
+    """The manual page to link to if no lesson covers the term."""
 
 
 def glossary_page(language: str) -> str:

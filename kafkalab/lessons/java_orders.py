@@ -1,5 +1,5 @@
-"""Restricts the lesson commands that run Java processes to an allowlist. This prevents a lesson from triggering downloads and from
-specifying its own directories, addresses or code.
+"""Checks lesson commands that run Java processes against an allowlist. This prevents a lesson from triggering downloads and from specifying
+its own directories, addresses or code.
 """
 
 from __future__ import annotations
@@ -90,7 +90,7 @@ class FileOrders:
         translatable("Append lines to {file}"), title=translatable("Append lines"), tip=translatable("Appends numbered lines to a file.")
     )
     def append_lines(self, file: LessonFile, count: int) -> None:
-        """Append lines such as ``line 7``."""
+        """Append numbered lines, such as ``line 7``, to a file."""
         if (path := path_of(self._facts, file)) is None:
             raise HostError(translatable("No Connect worker is running. Start one first."))
         first = lines_in(path) + 1

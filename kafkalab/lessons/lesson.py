@@ -34,7 +34,7 @@ def fill(draft: Draft, situation: Situation) -> Text:
 
 
 class Countdown(NamedTuple):
-    """The expected duration of a wait, shown to the learner as a countdown."""
+    """How long the learner is expected to wait. It is displayed as a countdown."""
 
     seconds: float
     after: Condition | None
@@ -42,7 +42,7 @@ class Countdown(NamedTuple):
 
 
 class Surprise(NamedTuple):
-    """An unexpected cluster state, and the message shown to the learner."""
+    """A condition that detects an unexpected cluster state, and the warning to show the learner when it occurs."""
 
     condition: Condition
     text: Draft
@@ -94,7 +94,7 @@ class LessonStep:
     """
     wrong_solutions: tuple[WrongSolution, ...] = ()
     alternatives: tuple[tuple[LessonOrder, ...], ...] = ()
-    """Other actions that the step accepts in place of ``do``."""
+    """Alternative solutions that the step accepts in addition to its ``do`` commands."""
     form: tuple[CommandOrder, ...] = ()
     controls: tuple[str, ...] = ()
 
@@ -127,8 +127,8 @@ class Lesson:
     def controls_of(self, index: int) -> tuple[str, ...]:
         """Return the UI controls to show on a step's page.
 
-        All controls are shown by default if the learner has to work out the solution and there is no input form. The learner needs the
-        controls to complete such a step.
+        If the learner has to work out the solution and the step has no input form, all controls are shown by default. The step could not be
+        completed without them.
         """
         step = self.steps[index]
         needs_page = self.is_task(index) and not step.form

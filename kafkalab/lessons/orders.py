@@ -76,7 +76,7 @@ LessonOrder = CommandOrder | WaitOrder | RememberOrder | ClearFindingsOrder
 def read_order(line: str, names: set[str], *, on_zookeeper: bool = False) -> LessonOrder:
     """Parse a lesson command. For a ``remember`` command, the name that it defines is added to ``names``.
 
-    :raises ValueError: if the command is invalid. The message gives the closest valid word or the expected syntax.
+    :raises ValueError: if the command is invalid. The message suggests the closest match or shows the expected syntax.
     """
     verb = line.split()[0]
     if has_quotes := verb not in ("wait", "remember"):
@@ -119,7 +119,7 @@ def read_seconds(word: str) -> float:
 
 
 def _read_call(words: Sequence[str], *, checks_values: bool, on_zookeeper: bool) -> Call:
-    """Parse a command's words into a call.
+    """Parse a tokenized lesson command into a call.
 
     :param checks_values: whether to validate the values. Pass False if some of them are placeholders.
     """

@@ -57,7 +57,7 @@ class Passage:
 
 @dataclass(slots=True)
 class SourceSection:
-    """A lesson's header, or one step."""
+    """A section of a lesson file: either the header or a single step."""
 
     title: SourceText
     id: str
@@ -181,7 +181,7 @@ def _read_lines(path: Path) -> list[str]:
 
 
 def translation_of(path: Path, language: str) -> Path | None:
-    """The lesson's translation file, if its directory has one."""
+    """Return the lesson's translation file, if there is one in the same directory."""
     translation = path.with_name(f"{path.stem}.{language}{path.suffix}")
     return translation if language != "en" and is_in_its_folder(translation) else None
 

@@ -38,14 +38,14 @@ EXPECT_TIMEOUT_S: Final = 8.0
 later.
 """
 REPLAY_LEAD_S: Final = 4.0
-"""When the learner performs a step manually, the step's replay starts this long before the step was completed. The step's countdown and
-``steady`` durations are added to this time.
+"""If the learner performs a step manually, the replay starts this many seconds before the step was completed. The step's countdown and
+``steady`` durations move the start back further.
 """
 _OPEN: Final = (Phase.ASKING, Phase.WORKING)
 
 
 class LessonEnded(Exception):
-    """The lesson was closed during a wait."""
+    """Raised if the lesson is closed while a call is waiting."""
 
 
 def first_view(lesson: Lesson) -> LessonView:
@@ -59,7 +59,7 @@ class LessonPlay:
     Every call raises :class:`HostError` if the cluster is gone or the lesson's own commands fail, and :class:`LessonEnded` once ``ending``
     is set.
 
-    :param on_change: called with each new view.
+    :param on_change: called with the new display state whenever it changes.
     """
 
     def __init__(self, lesson: Lesson, stage: LessonStage, on_change: Callable[[LessonView], None], ending: threading.Event) -> None:
@@ -76,11 +76,11 @@ class LessonPlay:
         self._remembered: dict[str, Value] = {}
         self._now = self._since = self._observer.look()
         self._steady: deque[Facts] = deque()
-        """The latest consecutive cluster snapshots in which the step's ``until`` condition was true. The queue keeps just enough snapshots
-        to span the step's ``steady`` time.
+        """The most recent unbroken series of cluster snapshots that satisfy the step's ``until`` condition. The queue keeps just enough
+        snapshots to span the step's ``steady`` time.
         """
         self._countdown: Countdown | None = None
-        """The pending countdown, which has not started yet."""
+        """The step's countdown, if it is waiting to be started."""
         self._deed_at_ms = 0.0
         self._is_manual_action = False
         """Whether the learner performs the step's action manually. If so, the exact time of the action is unknown."""
@@ -91,7 +91,7 @@ class LessonPlay:
 
     @property
     def situation(self) -> Situation:
-        """The context for evaluating conditions, as of the last snapshot."""
+        """The context for evaluating lesson conditions, based on the latest cluster snapshot."""
         return Situation(self._now, self._since, self._remembered)
 
     def close(self) -> None:
@@ -131,7 +131,7 @@ class LessonPlay:
                 self._finish()
 
     def answer(self, choice: int) -> None:
-        """Record the learner's prediction. If the step has a button, run its action next."""
+        """Record the learner's answer to the step's prediction question. If the step has a button, also run that button's action."""
         if self.view.phase is not Phase.ASKING or choice not in range(len(self.step.choices)):
             return
         self._show_step(chosen=choice, phase=Phase.WORKING, can_do=bool(self.step.do))
@@ -193,7 +193,7 @@ class LessonPlay:
             self._show_step(failure=fill(failure, self._text_context()), wait="", wait_ends_ms=None)
 
     def next(self) -> None:
-        """Advance past a completed or text-only step."""
+        """Move on to the next step if the current step is complete or contains only text."""
         view = self.view
         if view.phase is Phase.FINISHED or not (view.step.is_done or view.step.can_go_on):
             return
@@ -248,8 +248,8 @@ class LessonPlay:
         self._is_manual_action = bool(step.do)
         if step.has_actions:
             self._since, self._deed_at_ms = self._now, time.time() * 1000
-        # If a step has a button, clicking it normally starts the countdown. A countdown that is triggered by a condition is set up
-        # immediately instead, because the learner can satisfy the condition without clicking the button.
+        # If a step has a button, the countdown normally starts when the button is clicked. A countdown that starts on a condition must be
+        # set up now, because the learner can satisfy the condition without clicking the button.
         if step.countdown is not None and not step.test and (not step.button or step.countdown.after is not None):
             self._countdown = step.countdown
         if step.prepare:

@@ -107,7 +107,7 @@ def read_lesson(path: Path, language: str = "en") -> Lesson:
 
 
 def _name_steps(file: SourceFile) -> None:
-    """Assign the step number as the default id for steps that have no id, and reject duplicate ids."""
+    """If a step has no id, use its step number as the id. Reject duplicate ids."""
     seen: set[str] = set()
     for number, section in enumerate(file.sections[1:], 1):
         section.id = section.id or str(number)
@@ -156,8 +156,8 @@ def _check_labels(path: Path, section: SourceSection) -> None:
             word = _LIKE_A_LABEL.match(paragraph.text)
             if word is None or paragraph.is_item:
                 continue
-            # Exempt the keys that were added to the lesson format later. Older lessons may start an ordinary paragraph with one of those
-            # words.
+            # Skip this check for keys that were added in later versions of the lesson format. An older lesson may have an ordinary
+            # paragraph that starts with one of those words.
             if word[1] in (*HEAD_KEYS, *STEP_KEYS) and word[1] not in (*_SOLUTION_KEYS, "form", "controls"):
                 text = translatable("'{key}:' must be inside a ```lesson block.")
                 raise LessonError(path, paragraph.line, text.format(key=word[1]))
@@ -355,8 +355,8 @@ class SectionReader:
         raise ValueError(translatable("Expected syntax: {usage}").format(usage="form: COMMAND [KEY=VALUE…]"))
 
     def _command_sequence(self, text: str) -> tuple[LessonOrder, ...]:
-        # Only the lesson checker runs these commands. Use a copy of the names, so that the rest of the lesson cannot depend on a name that
-        # these commands define with ``remember``.
+        # Only the lesson checker runs these commands. Give them a copy of the ``remember`` names, so that any names they define are not
+        # visible to the rest of the lesson.
         names = set(self._names)
         return tuple(
             read_order(part.strip(), names, on_zookeeper=self._on_zookeeper) for part in _UP_TO_SEMICOLON.findall(text) if part.strip()

@@ -27,7 +27,7 @@ _MARK: Final = re.compile("\ue000([0-9]+)\ue001")
 _NUMBER: Final = re.compile(r"-?[0-9]{1,19}(\.[0-9]{1,9})?")
 
 Names = Collection[str]
-"""The names that ``remember`` has defined before a given line."""
+"""The names that are in scope on a line of a lesson, i.e. those defined by earlier ``remember`` commands."""
 
 
 class Situation(NamedTuple):
@@ -38,7 +38,7 @@ class Situation(NamedTuple):
     """The baseline snapshot from which the ``new`` keyword measures increases."""
     remembered: Mapping[str, Value]
     missing: list[str] | None = None
-    """If set, collects the placeholders that evaluate to no value."""
+    """If set, any placeholder that has no value is added to this collection."""
 
 
 def as_number(value: Value) -> int | float | None:
@@ -73,7 +73,7 @@ class LessonReading:
             arguments = quantity.read_arguments([argument.fill(situation) for argument in self.arguments])
             value = quantity.measure(situation.now, *arguments)
         except ValueError:
-            # A placeholder argument has no value; for example, an offline partition has no leader.
+            # One of the arguments is a placeholder that has no value, such as the leader of an offline partition.
             return None
         if not self.is_new:
             return value
@@ -157,7 +157,7 @@ def read_reading(words: Sequence[Phrase], names: Names) -> LessonReading:
     """Parse an expression that reads a value. It can be ``[new] QUANTITY ARGUMENTS``, a name defined by ``remember``, or a single
     placeholder in braces.
 
-    :raises ValueError: if the expression is invalid. The message gives the closest valid word or the expected usage.
+    :raises ValueError: if the expression is invalid. The message suggests the closest match or shows the expected usage.
     """
     if len(words) == 1 and len(words[0].parts) == 1 and isinstance(words[0].parts[0], LessonReading):
         return words[0].parts[0]

@@ -55,7 +55,7 @@ class LessonRun:
         self._enqueue_action(LessonPlay.next)
 
     def close(self) -> None:
-        """Stop the lesson run. A command in progress is interrupted when the lesson's cluster and clients are closed."""
+        """Stop the lesson. A command that is already running is not interrupted until the lesson's cluster and clients are closed."""
         self._ending.set()
 
     def join(self, timeout_s: float | None = None) -> None:

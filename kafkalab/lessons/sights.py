@@ -43,7 +43,7 @@ _FORMS: Final = {"ID": _NUMBER, "PARTITION": f"{_NUMBER}|all"}
 def check_page(text: str) -> None:
     """Validate a page name and its arguments.
 
-    :raises ValueError: if they are invalid. The message gives the closest valid word or the expected syntax.
+    :raises ValueError: if the name or arguments are invalid. The message suggests the closest match or shows the expected syntax.
     """
     _check(text, PAGES, translatable("Unknown page '{name}'. Did you mean {nearest}?"))
 
@@ -51,7 +51,7 @@ def check_page(text: str) -> None:
 def check_control(text: str) -> None:
     """Validate a control name and its arguments.
 
-    :raises ValueError: if they are invalid. The message gives the closest valid word or the expected syntax.
+    :raises ValueError: if the name or arguments are invalid. The message suggests the closest match or shows the expected syntax.
     """
     word, *arguments = _check(text, CONTROLS, _UNKNOWN_CONTROL)
     if word == "tab" and arguments[0] not in PAGES:

@@ -34,9 +34,9 @@ def check_quotes(order: str) -> None:
 
 
 def read_typed(text: str, read: Callable[[str], T]) -> T:
-    """Parse a line with ``read``.
+    """Parse a line by calling ``read``, and check for typographic characters if that fails.
 
-    :raises ValueError: if parsing fails. The message names a typographic character if replacing it would fix the line.
+    :raises ValueError: if parsing fails. If the cause is a typographic character such as a curly quote, the message points it out.
     """
     try:
         return read(text)

@@ -51,14 +51,14 @@ class StepView:
     text: Text = ()
     is_done: bool = False
     is_task: bool = False
-    """Whether the learner must work out the action. If so, showing ``tools`` or ``python`` would reveal the solution."""
+    """Whether the learner must solve the step on their own. If so, showing ``tools`` or ``python`` would reveal the solution."""
     page: tuple[str, ...] = ()
     point: str = ""
     controls: tuple[str, ...] = ALL_CONTROLS
     """The UI controls to show on the step's page, in addition to the control named by the step's ``point`` key."""
     prefill: Call | None = None
-    """The command whose arguments are used to prefill a dialog, or None if the learner must work out the action. The step's ``point`` key
-    names the UI control that opens the dialog.
+    """The command whose arguments are used to prefill a dialog, or None if the learner must solve the step on their own. The step's
+    ``point`` key names the UI control that opens the dialog.
     """
     form: FormView | None = None
     hints: tuple[Text, ...] = ()

@@ -14,7 +14,7 @@ from kafkalab.lessons.lesson import Lesson, LessonStep
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, WaitOrder
 
 PATIENCE_S: Final = 8
-"""The longest wait that a step may have without showing a countdown."""
+"""The longest that a step may keep the learner waiting without showing a countdown."""
 _SESSIONS: Final = ("broker.session.timeout.ms", "zookeeper.session.timeout.ms")
 _SILENT_ENDS: Final = ("kill", "pause", "power-loss")
 _AFTER_FENCING: Final = ("fenced", "leader", "leader-epoch", "leader-share", "isr", "isr-size", "under-replicated")

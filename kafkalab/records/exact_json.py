@@ -82,7 +82,7 @@ def _integer(spelling: str) -> int | Number:
     return Number(spelling) if spelling == "-0" else int(spelling)
 
 
-# A custom integer parser makes JSON parsing several times slower, so it is used only when the text may need it.
+# A custom integer parser makes JSON parsing several times slower, so it is used only if the text may contain -0.
 _DECODERS: Final = {
     (has_negative_zero, allow_nan): json.JSONDecoder(
         parse_float=Number, parse_int=_integer if has_negative_zero else None, parse_constant=None if allow_nan else _reject_constant

@@ -24,15 +24,15 @@ from kafkalab.records.search.syntax import FilterError
 
 SWITCH_INTERVAL_S: Final = 0.0005
 ORDERED_CALLS: Final = frozenset({"open", "want", "follow", "close"})
-"""The RPC calls that return immediately, and are executed in the order received. Every other call gets its own thread, because it may wait
-for a schema registry or process a huge record.
+"""The RPC calls that are executed in the order received. All of them return immediately. Any other call runs on its own thread, because it
+may wait for a schema registry or process a huge record.
 """
 ANSWER_BYTES: Final = 4 << 20
 SAMPLED_ROWS: Final = 50
 
 
 class Reader:
-    """Manages the result lists of the UI's open record queries. The UI identifies each list by a number."""
+    """Manages a result list for each record query that is open in the UI. The UI identifies each list by a number."""
 
     def __init__(self, send: Callable[[str, Any], None]) -> None:
         self._send = send
@@ -76,7 +76,7 @@ class Reader:
         return [json_of(record, self._listing(number).decoder) for record in self.records(number, rows)]
 
     def field_names(self, number: int, rows: Sequence[int]) -> list[str]:
-        """Return field names for autocompletion, sampled from the leading rows in ``rows``."""
+        """Return field names for autocompletion. Only the first few of the given rows are sampled."""
         decoder = self._listing(number).decoder
         return list({name for record in self.records(number, rows[:SAMPLED_ROWS]) for name in field_names_of(record, decoder)})
 

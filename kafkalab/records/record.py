@@ -66,7 +66,7 @@ class ListedRecord(NamedTuple):
 
 
 Progress = Callable[[int, int], None]
-"""Progress callback. Receives the completed and total work, in the same unit."""
+"""A progress callback. It receives the amount of work done and the total amount, both in the same unit."""
 
 
 OnWait = Callable[[str], None]

@@ -20,7 +20,7 @@ _CLOCK: Final = re.compile(
     r" ?(?P<after>am|pm)? ?(?P<zone>z|utc|gmt|[-+]\d\d(?::?\d\d)?)?"
 )
 _EPOCH: Final = re.compile(r"(\d{10})\.?(\d{3}|\d{6}|\d{9})?")
-"""Seconds, milliseconds, microseconds or nanoseconds since 1970, for the years 2001 to 2286."""
+"""Matches a Unix timestamp in seconds, milliseconds, microseconds or nanoseconds, for the years 2001 to 2286."""
 _START: Final = datetime(1970, 1, 1, tzinfo=UTC)
 
 
@@ -42,8 +42,8 @@ def parse_duration(text: str) -> int:
 def parse_time(text: str, now_ms: int, zone: tzinfo | None = None) -> int:
     """Parse "13:50", "-2h", "2 hours ago", "yesterday 9:00", ISO 8601 or a Unix timestamp to epoch milliseconds.
 
-    A time without a zone is in ``zone``, which defaults to local time. A bare time of day means its most recent occurrence, and a bare
-    duration is subtracted from the current time.
+    A time without a time zone is interpreted in ``zone``, which defaults to local time. A time of day without a date means its most recent
+    occurrence. A duration on its own is subtracted from the current time.
     """
     try:
         found_ms = _time_ms(normalized(text), now_ms, zone)

@@ -19,7 +19,9 @@ NUMBER_MAX: Final = 2**31 - 1
 """The highest schema id and the highest version number."""
 LATEST: Final = -1
 ID_MARK_SUBJECT: Final = "__kafkalab_ids"
-"""The subject of the NOOP record that preserves the highest schema id after the schema with that id is permanently deleted."""
+"""The subject name used for the NOOP record that stores the highest schema id. That record preserves the id after its schema has been
+permanently deleted.
+"""
 
 Json = dict[str, Any]
 Number = Annotated[int, msgspec.Meta(ge=0, le=NUMBER_MAX)]
@@ -50,14 +52,14 @@ class Content(msgspec.Struct, frozen=True, kw_only=True, rename="camel", omit_de
 
 
 class Version(msgspec.Struct, frozen=True):
-    """One version of a subject."""
+    """One version of a schema, registered under a subject."""
 
     subject: str
     version: Number
     id: Number
     content: Content
     stored_guid: str | None
-    """The GUID in the version's record. Older registries do not write this field."""
+    """The GUID stored for this schema version in the ``_schemas`` topic. Older registries do not write this field."""
     deleted: bool = False
 
     @property
@@ -71,7 +73,7 @@ class Version(msgspec.Struct, frozen=True):
         return self.stored_guid == self.content.digest
 
     def to_json(self) -> Json:
-        """Return the fields that the REST API and the topic have in common."""
+        """Return the JSON fields that appear both in REST responses and in the records in the ``_schemas`` topic."""
         return {"subject": self.subject, "version": self.version, "id": self.id, "guid": self.guid, **msgspec.to_builtins(self.content)}
 
     @classmethod
@@ -104,12 +106,12 @@ BARRIER: Final = Entry({"keytype": "NOOP", "magic": 0}, None)
 
 
 def schema_entry(version: Version) -> Entry:
-    """Build the record that stores a version."""
+    """Build the ``_schemas`` record that stores a schema version."""
     return Entry(tombstone(version).key, {**version.to_json(), "deleted": version.deleted})
 
 
 def tombstone(version: Version) -> Entry:
-    """Build the record that permanently deletes a version."""
+    """Build the tombstone that permanently deletes a schema version."""
     return Entry({"keytype": "SCHEMA", "subject": version.subject, "version": version.version, "magic": 1}, None)
 
 

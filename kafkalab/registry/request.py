@@ -18,7 +18,7 @@ from kafkalab.registry.parsing import invalid_schema
 T = TypeVar("T")
 
 DEPTH_MAX: Final = 32
-"""The nesting limit of a request body. The schema is a string in the body, so its own nesting does not count."""
+"""The maximum JSON nesting depth of a request body. The schema is embedded in the body as a string, so its own nesting does not count."""
 _INTEGER: Final = re.compile(r"-?[0-9]{1,10}")
 
 
@@ -39,7 +39,7 @@ class Request:
 
     @property
     def scope(self) -> str | None:
-        """The subject of a config or mode request, or None for the whole registry."""
+        """The subject that a config or mode request applies to, or None if the request applies to the whole registry."""
         return self.path.get("subject")
 
     @property
@@ -55,7 +55,7 @@ class Request:
         return number
 
     def flag(self, name: str) -> bool:
-        """Whether a query parameter is true. Python clients capitalize the value."""
+        """Whether a boolean query parameter is true. Python clients send the value as ``True``, so that spelling is accepted too."""
         return self.query.get(name, "").lower() == "true"
 
     def page(self, items: list[T]) -> list[T]:
@@ -67,7 +67,7 @@ class Request:
 
     @cached_property
     def json(self) -> Json:
-        """The body's fields, except for fields that are null."""
+        """The JSON fields in the request body, with null fields removed."""
         try:
             fields = msgspec.json.decode(self.body, type=Json)
         except (msgspec.MsgspecError, ValueError, RecursionError) as e:

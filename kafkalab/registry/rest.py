@@ -40,7 +40,7 @@ class RestApi:
         self._cluster_id = cluster_id
 
     def handle(self, method: str, raw_path: bytes, query: Mapping[str, str], body: bytes) -> object:
-        """Handle a request. Return a string to send as it is, or any other value to send as JSON.
+        """Handle a request and return the response body. A string is sent unchanged, and any other value is serialized as JSON.
 
         :param raw_path: the path before percent-decoding.
         :raises RegistryError: if the request fails.

@@ -13,7 +13,7 @@ from kafkalab.registry.subjects import check_subject, check_writable
 
 
 def get_config(state: State, subject: str | None, *, inherited: bool) -> Json:
-    """Return a subject's own config. With ``inherited``, missing fields come from the global config."""
+    """Return the config set on a subject. If ``inherited`` is true, missing fields are filled in from the global config."""
     if inherited or subject is None:
         return state.config(subject)
     if (config := state.configs.get(subject)) is None:
@@ -49,14 +49,16 @@ def delete_config(store: Store, subject: str | None) -> Json:
 
 
 def get_mode(state: State, subject: str | None, *, inherited: bool) -> str:
-    """Return a subject's mode. Without ``inherited``, the subject must have its own mode."""
+    """Return a subject's mode. It is an error if no mode is set on the subject, unless ``inherited`` is true."""
     if not inherited and subject is not None and subject not in state.modes:
         raise RegistryError(Code.NO_SUBJECT_MODE, f"Subject '{subject}' does not have its own mode.")
     return state.mode(subject)
 
 
 def set_mode(store: Store, subject: str | None, mode: str, *, force: bool) -> None:
-    """Change a mode. Without ``force``, IMPORT mode can be set only where there are no schemas yet."""
+    """Set the mode for a subject or for the whole registry. Switching to IMPORT mode requires ``force`` if that subject or registry already
+    has schemas.
+    """
     check_subject(subject)
     if mode not in MODES:
         raise RegistryError(Code.INVALID_MODE, f"Invalid mode. Use one of {', '.join(MODES)}.")

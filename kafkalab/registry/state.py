@@ -77,7 +77,7 @@ class State:
         return self._indexed("digest", digest)
 
     def referrers(self, target: Version, *, deleted: bool = False) -> list[Version]:
-        """Return the versions that reference a version directly."""
+        """Return the schema versions that directly reference the ``target`` version."""
         return [version for version in self._indexed("reference", target.subject, target.version) if deleted or not version.deleted]
 
     def config(self, subject: str | None) -> Json:

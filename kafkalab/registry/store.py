@@ -1,10 +1,10 @@
 """Keeps the registry's state in the ``_schemas`` topic.
 
-The state changes only by reading the topic, so it never contains anything that the brokers have not committed. There is one writer at a
-time, and each change is one record batch, which Kafka stores completely or not at all.
+The state is updated only with records read back from the topic, so it never contains uncommitted data. Only one change is written at a
+time. Each change is a single record batch, which Kafka stores atomically.
 
-A write that times out may still be stored later. The idempotent producer therefore keeps such a batch and completes it before the next
-change is planned. Otherwise, the next change could assign the same id or version again.
+A write that times out may still succeed later. The idempotent producer therefore keeps the batch and finishes writing it before the next
+change is prepared. Otherwise, the next change could assign the same id or version again.
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ class Store:
         return self._loaded
 
     def read(self) -> State:
-        """Return the current state. Once the topic has been loaded, this does not need the brokers."""
+        """Return the current state. Once the topic has been loaded, this works even if the brokers are unavailable."""
         if (state := self._loaded) is not None:
             return state
         with self._exclusive():
@@ -78,7 +78,9 @@ class Store:
 
     @contextmanager
     def change(self) -> Iterator[tuple[State, list[Entry]]]:
-        """Yield the latest state and a list for new records. The records are committed and applied when the block exits."""
+        """Yield the latest state and a list to which the caller appends new records. When the ``with`` block exits, the records are written
+        to the topic and applied to the state.
+        """
         entries: list[Entry] = []
         with self._exclusive():
             yield self._synchronize(), entries
@@ -86,7 +88,7 @@ class Store:
                 self._read_until(self._write(entries))
 
     def mark_stale(self) -> None:
-        """Make the next request read the records that other clients have written to the topic."""
+        """Mark the cached state as stale, so that the next request picks up any records that other clients have written to the topic."""
         self._loaded = None
 
     def reset(self) -> None:

@@ -36,7 +36,7 @@ class IncompatibleSchema(RegistryError):
 
     def __init__(self, subject: str, level: str, problems: Sequence[Incompatibility]) -> None:
         details = " ".join(map(str, problems))
-        # Client libraries and their tests depend on the start of this message.
+        # Client libraries and their tests match on the first words of this message.
         summary = f"Schema being registered is incompatible with an earlier schema of '{subject}' ({level})."
         super().__init__(Code.INCOMPATIBLE, f"{summary} {details}")
         self.problems = problems
@@ -200,7 +200,7 @@ def _assign_number(state: State, subject: str, requested: int | None, schema_id:
 def _check_deletable(state: State, versions: Sequence[Version], *, permanent: bool) -> None:
     check_writable(state, versions[0].subject)
     for version in versions:
-        # A soft-deleted schema can still be fetched by id, so it needs its references until it is deleted permanently.
+        # A soft-deleted schema can still be fetched by id, so the schemas that it references must be kept until it is permanently deleted.
         for referrer in state.referrers(version, deleted=permanent):
             if referrer not in versions:
                 raise RegistryError(

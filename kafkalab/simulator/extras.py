@@ -64,7 +64,7 @@ def extra_topics(rng: Random, kinds: tuple[str, ...]) -> list[ExtraTopic]:
 
 @dataclass(slots=True)
 class ExtraClients:
-    """The producer and consumer of an extra topic."""
+    """The producer and consumer for one of the simulation's additional topics."""
 
     topic: ExtraTopic
     producer: SimProducer

@@ -65,7 +65,7 @@ def record_world(world: SimWorld, path: Path | None, *, source: str, title: str)
 
 
 class _Host:
-    """Publishes telemetry to a hub in the same way as a live cluster's host."""
+    """Publishes a simulated cluster's telemetry to a ``TelemetryHub``, in the same way as for a live cluster."""
 
     def __init__(self, world: SimWorld) -> None:
         self.hub = TelemetryHub()

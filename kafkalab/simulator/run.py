@@ -57,7 +57,7 @@ MEMBER_KINDS: Final[Mapping[str, type[SimMember]]] = {
     "streams": SimStreamThread,
     "share": SimShareConsumer,
 }
-"""The simulated member class for each group protocol."""
+"""Maps each group protocol to the class that simulates a group member."""
 KILLS: Final = ("kill", "kill_controller", "kill_zookeeper", "power_loss", "power_loss_controller", "power_loss_zookeeper")
 SETTLE_WITHIN_MS: Final = 120_000.0
 READ_WITHIN_MS: Final = 60_000.0
@@ -85,9 +85,9 @@ class RunSettings:
     rate: float = 12.0
     """Records per second for each producer."""
     kinds: tuple[str, ...] = ()
-    """The kinds of faults to inject. By default, they are chosen at random from the seed."""
+    """The kinds of faults to inject. By default, they are chosen at random, based on the seed."""
     config: Mapping[str, str] = field(default_factory=dict)
-    """Broker configs that override the values chosen from the seed."""
+    """Broker configs that override the run's randomly chosen values."""
     varies_config: bool = True
     """Whether broker configs are randomized based on the seed."""
     is_wide: bool = False
@@ -133,7 +133,7 @@ class RunOutcomes:
     digest: int = 0
     events: list[TimedEvent] = field(default_factory=list)
     notes: list[tuple[float, str]] = field(default_factory=list)
-    """(time, description) of each fault."""
+    """A (time, description) pair for each injected fault."""
 
     @property
     def is_right(self) -> bool:
@@ -156,7 +156,9 @@ class RunOutcomes:
 
 
 def settings_of_seed(rng: Random) -> dict[str, str]:
-    """Choose the node configs for a run. Most are Kafka's defaults, but some runs use values that cause more activity."""
+    """Choose the node configs for a run. Most are Kafka's defaults, but some runs use values that make timeouts, snapshots and elections
+    more frequent.
+    """
     config = dict(BASE_CONFIG)
     if rng.random() < 0.6:
         config["broker.session.timeout.ms"] = rng.choice(("2000", "4000", "6000"))
@@ -182,7 +184,7 @@ def run_seed(
 ) -> RunOutcomes:
     """Run the simulation for a seed.
 
-    :param episodes: the faults to inject instead of those planned from the seed. Everything else stays the same.
+    :param episodes: the faults to inject, in place of the faults that the seed would generate. The rest of the run is unchanged.
     :param record: the path of a recording to write.
     :raises RecordingError: if the recording cannot be created.
     """

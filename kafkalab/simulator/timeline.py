@@ -1,4 +1,5 @@
-"""Reads and writes timeline files, which record how a run failed, the injected faults and the node events.
+"""Reads and writes timeline files. A timeline file records how a simulation run failed, which faults were injected, and which events the
+nodes emitted.
 
 The file contains one JSON object with the keys ``seed``, ``settings``, ``verdict``, ``detail``, ``episodes``, ``notes`` and ``events``.
 Each event has two timestamps: ``at_ms`` comes from the node's wall clock, and ``time_ms`` is the actual virtual time since the start of the

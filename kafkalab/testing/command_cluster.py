@@ -49,8 +49,8 @@ class CommandCluster:
         return tree
 
     def end(self, tree: ProcessTree, grace_s: float) -> None:
-        """Terminate a command while the cluster keeps running. The command is also removed from cleanup tracking, because the operating
-        system may reuse its process id.
+        """Terminate a command while the cluster keeps running. The command is also removed from the list of processes to clean up, because
+        the operating system may reuse its process id.
         """
         tree.end(grace_s)
         self._targets.remove(tree.target)

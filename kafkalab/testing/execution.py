@@ -73,7 +73,7 @@ class Execution:
     def _report(self, host: ClusterHost) -> list[str]:
         if not host.hub.requests.settings.of_clients:
             return []
-        # Do this even if no summary is printed, because it also finalizes the application summaries in the recording.
+        # Mark the applications as exited even if no summary is printed, because this also finalizes their summaries in the recording.
         host.mark_applications_exited()
         if self._is_quiet:
             return []

@@ -23,7 +23,7 @@ KEPT_NOTICE: Final = "The cluster is still running so that you can inspect it. C
 class LiveWindow:
     """An app process that shows a cluster. The constructor waits until the app has connected, so that the app can display the whole run.
 
-    :param is_cancelled: a callback that cancels any wait by returning True.
+    :param is_cancelled: a callback that returns True to stop waiting for the app.
     :raises HostError: if the app does not open, for example because there is no display.
     """
 

@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 _FIXTURES: Final = ("kafkalab", "kafkalab_session")
 _running: Final[dict[str, Lab]] = {}
-"""The running clusters, keyed by fixture name. The clusters cannot be looked up in a test's arguments, because the arguments omit the
-cluster when a dependent fixture has failed.
+"""The running clusters, keyed by fixture name. They are tracked here because a cluster is missing from the test's arguments if a fixture
+that depends on it has failed.
 """
 
 
@@ -104,7 +104,7 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
         yield lab
 
 
-# An old-style hook wrapper, because the environment may have any version of pytest.
+# Use an old-style hook wrapper, because the user may have any version of pytest installed.
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
@@ -219,7 +219,7 @@ def _patch_environment(config: pytest.Config, lab: Lab) -> Iterator[None]:
 
 @contextmanager
 def _reporting_option_errors() -> Iterator[None]:
-    """Report an invalid option in one line, without a traceback through the engine."""
+    """Report an invalid option as a one-line error, without a traceback of KafkaLab's internals."""
     from kafkalab.engine.common.config import ConfigError
     from kafkalab.lab.errors import HostError
 

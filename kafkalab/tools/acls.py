@@ -128,7 +128,9 @@ def _operations(call: ToolCall, kind: ResourceType) -> set[AclOperation]:
 
 
 def _named_acls(call: ToolCall) -> dict[_Pattern, list[Acl]]:
-    """Return the ACLs to add or remove, keyed by resource pattern. The lists are empty if no principal is given."""
+    """Return the ACLs to add or remove, keyed by resource pattern. If the command line names no principal, each pattern maps to an empty
+    list.
+    """
     clients = [
         (principal, host.strip(), permission)
         for word, permission in (("allow", Permission.ALLOW), ("deny", Permission.DENY))

@@ -75,7 +75,7 @@ SHELLS: Final = tuple(_SCRIPTS)
 
 
 def script(shell: str) -> str:
-    """The script that enables completion of ``kafkalab`` and the tools in a shell."""
+    """Return the shell script that enables tab completion for ``kafkalab`` and the Kafka tools."""
     words, is_powershell = [*own_command(), "__complete", shell], shell == "powershell"
     ask = " ".join("'" + word.replace("'", "''") + "'" for word in words) if is_powershell else shlex.join(words)
     endings = ("", ".sh", ".bat", ".exe") if is_powershell else ("", ".sh")
@@ -89,8 +89,8 @@ def reply(shell: str, line: str, own_commands: Callable[[], ToolCommand]) -> str
     :param own_commands: builds the command definition of ``kafkalab`` itself. This is slow, so it is not called when completing a Kafka
         tool.
     """
-    # shlex is unsuitable here: a quote may still be open, and backslashes are path separators on Windows. A NUL character is appended to
-    # mark the cursor position.
+    # shlex cannot be used here, because the line may have an unclosed quote and Windows paths contain backslashes. A NUL character is
+    # appended to mark the cursor position.
     found = re.findall(r"""(?:"[^"]*"?|'[^']*'?|\S)+""", line.replace("\\\n", " ") + "\0")
     *words, typed = (re.sub(r"[\"'\0]", "", word) for word in found)
     name = tool_of_program(words.pop(0)) if words else None

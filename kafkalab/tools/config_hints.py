@@ -31,7 +31,7 @@ _NOT_SETTINGS: Final = {
 
 
 def config_hint(kind: Resource, settings: Mapping[str, str]) -> str | None:
-    """A hint about invalid configs for a resource, based on Kafka 4.4's definitions."""
+    """Return a hint that explains why a resource's configs are invalid, based on Kafka 4.4's config definitions."""
     hints = (_name_hint(kind, name, value) or _value_hint(kind, name, value) for name, value in settings.items())
     return " ".join(filter(None, hints)) or None
 

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class Resource(IntEnum):
-    """The resource types of DescribeConfigs."""
+    """The resource types used in DescribeConfigs requests."""
 
     TOPIC = 2
     BROKER = 4
@@ -66,7 +66,7 @@ def entries_of(result: DescribeConfigsResponse.Result) -> dict[str, Any]:
 
 
 def alter_configs(client: ToolClient, kind: Resource, name: str, added: Mapping[str, str], deleted: Collection[str]) -> None:
-    """Set and remove configs of one resource."""
+    """Set or remove configs on a single resource."""
     configs: list[IncrementalAlterConfigsRequest.Config.Body] = [{"name": key, "config_operation": 1, "value": ""} for key in deleted]
     configs += [{"name": key, "config_operation": 0, "value": value} for key, value in added.items()]
     body: IncrementalAlterConfigsRequest.Body = {"resources": [{"resource_type": kind, "resource_name": name, "configs": configs}]}
@@ -79,7 +79,7 @@ def alter_configs(client: ToolClient, kind: Resource, name: str, added: Mapping[
 
 
 def configured_names(client: ToolClient, kind: Resource) -> list[str]:
-    """The groups or metrics subscriptions that have configs."""
+    """Return the names of the groups or client metrics subscriptions that have any configs set."""
     response = client.ask(ApiKey.LIST_CONFIG_RESOURCES, {"resource_types": [kind]})
     if kind is not Resource.CLIENT_METRICS and client.version(None, ApiKey.LIST_CONFIG_RESOURCES) == 0:
         raise Unsupported("Brokers before Kafka 4.1 list only metrics subscriptions.")

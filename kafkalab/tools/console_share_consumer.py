@@ -50,8 +50,8 @@ def run(call: ToolCall) -> int:
                     log_error(call, "Error processing message, rejecting this message:", e)
                     consumer.acknowledge(acquired, AcknowledgeType.REJECT)
                 else:
-                    # Flush the output before acknowledging, to detect a closed pipe. Otherwise, the record would be lost, because accepted
-                    # records are never redelivered.
+                    # Flush the output before acknowledging the record, so that a closed pipe is detected first. An accepted record is never
+                    # redelivered, so it would be lost if it could not be printed.
                     sys.stdout.buffer.flush()
                     consumer.acknowledge(acquired, kind)
         finally:

@@ -33,7 +33,7 @@ _NEEDED: Final = {
     "describe": (),
 }
 _OTHER_OWNER_SINCE: Final = 3
-"""The first CreateDelegationToken version that can specify another owner."""
+"""The first CreateDelegationToken version that can create a token on behalf of another user."""
 
 
 def _run(call: ToolCall) -> None:
@@ -53,7 +53,7 @@ def _run(call: ToolCall) -> None:
 
 
 def _principals(call: ToolCall, option: str) -> tuple[list[str], list[CreateDelegationTokenRequest.Renewer.Body]]:
-    """Return the principals given in an option, both as strings and as request structures."""
+    """Return the principals given in an option, both as strings and in the form used in requests."""
     parsed = [java.parse_principal(text) for text in call.texts(option)]
     return [":".join(principal) for principal in parsed], [{"principal_type": kind, "principal_name": name} for kind, name in parsed]
 

@@ -14,7 +14,7 @@ from kafkalab.tools.frame.options import Option
 
 
 def levels_of_release(release: str) -> dict[str, int]:
-    """The default feature levels of a release, such as ``4.1`` or ``4.1-IV0``."""
+    """Return the default feature levels for a Kafka release, such as ``4.1`` or ``4.1-IV0``."""
     version = metadata_version_named(release)
     if version is None:
         raise ToolError(f"Unknown metadata.version '{release}'. Supported metadata.version are: {names_of_metadata_versions()}")

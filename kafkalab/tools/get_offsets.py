@@ -1,4 +1,4 @@
-"""kafka-get-offsets.sh: prints the earliest or latest offsets of partitions, or the offsets at a timestamp."""
+"""kafka-get-offsets.sh: prints each partition's earliest offset, latest offset, or offset at a given timestamp."""
 
 from __future__ import annotations
 

@@ -23,9 +23,9 @@ STARTED: Final = "Java runs as process"
 
 
 def provide_jars(kind: JavaKind, *, download: bool, kafka_home: str | None = None) -> None:
-    """Check that Java is installed, and download missing jars if the flag is set or the user confirms.
+    """Check that Java is installed, and download any missing jars if ``download`` is true or the user agrees at a prompt.
 
-    :raises HostError: with instructions for the user.
+    :raises HostError: if Java or the jars are unavailable. The message tells the user what to do.
     """
     from kafkalab.lab.java.jars import cache_folder, megabytes_of, missing_jars
     from kafkalab.lab.java.runtime import find_java
@@ -55,10 +55,10 @@ def _is_confirmed(question: str) -> bool:
 
 
 def run_java(call: ToolCall, kind: JavaKind, main_class: str, words_in: Callable[[Path], Sequence[str]], again: Sequence[str]) -> int:
-    """Run a Java class until it exits, and return its exit status. ``CLASSPATH`` adds jars, as in Kafka's scripts.
+    """Run a Java class until it exits, and return its exit status. As with Kafka's scripts, extra jars can be added through ``CLASSPATH``.
 
-    :param words_in: builds the arguments, and may write files to the temporary directory passed to it.
-    :param again: the tool name and arguments with which ``-daemon`` starts KafkaLab in the background.
+    :param words_in: a callback that returns the Java program's arguments. It receives a temporary directory in which it may create files.
+    :param again: the tool name and arguments used to relaunch KafkaLab in the background if ``-daemon`` is given.
     """
     from kafkalab.lab.java.guard import guard_jar
     from kafkalab.lab.java.jars import class_path

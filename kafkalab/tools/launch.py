@@ -89,7 +89,7 @@ def _extra_arguments_warning(words: Sequence[str]) -> str:
 def _help(name: str, tool: ToolCommand, call: ToolCall) -> int:
     from kafkalab.tools.frame.usage import help_lines
 
-    # Match Kafka's scripts: those that use jopt-simple exit with a failure status after --help.
+    # Kafka's tools that use jopt-simple exit with a non-zero status after --help, so do the same.
     succeeds = call.has("help") and (tool.argparse or call.program.startswith("kafkalab"))
     for line in help_lines(call.program, TOOLS[name], tool, call.subcommand):
         call.terminal.write(sys.stdout if succeeds else sys.stderr, line, "bold" if line.endswith(":") else None)

@@ -45,7 +45,7 @@ def _start(call: ToolCall) -> int:
 
 
 def log_as_server() -> None:
-    """Log to stderr, including the node's events."""
+    """Send log messages and the node's events to stderr."""
     from kafkalab.lab.processes.log_format import log_to_stderr
 
     log_to_stderr()

@@ -37,10 +37,13 @@ def _stop(call: ToolCall) -> int:
 
 
 def _chosen(call: ToolCall, running: Sequence[RunningNode]) -> list[RunningNode]:
-    """Select the nodes to stop. As in Kafka, an id takes precedence over a role, and roles must match exactly."""
+    """Select the nodes to stop. As in Kafka, ``--node-id`` takes precedence over ``--process-role``, which must match a node's roles
+    exactly.
+    """
     node_id, role = call.number("node-id"), call.text("process-role")
     if call.words:
-        # A file argument does not select a node. Without this check, `kafka-server-stop.sh broker-2.properties` would stop every node.
+        # Nodes cannot be selected by their properties file. Without this check, `kafka-server-stop.sh broker-2.properties` would stop every
+        # node.
         if len(running) > 1 and node_id is None and role is None:
             raise UsageError(
                 f"{len(running)} nodes are running, and {call.words[0]} does not select a node.",

@@ -86,7 +86,7 @@ class _ShareMeasurement:
     def print(
         self, began: float, ended: float, first: _Consumed, last: _Consumed, *, before: str = "", after: str = "", consumer: int = 0
     ) -> None:
-        """Print one line for an interval, with the cumulative totals and the interval's rates."""
+        """Print one line of statistics, with the totals so far and the rates for the latest reporting interval."""
         seconds = max(ended - began, 0.001)
         data = {
             "start_time": single.format_date(self._date_format, began),

@@ -47,7 +47,8 @@ class _ShareGroups(NewerGroupTool):
 
     def deletion_error(self, group: str) -> ToolError | None:
         obstacle = super().deletion_error(group)
-        # Report a group of another type as not found. Kafka's share group tool does this, unlike its streams group tool.
+        # If the group is not a share group, report it as not found. This matches Kafka's share group tool, although its streams group tool
+        # behaves differently.
         return obstacle if obstacle is None or obstacle.error else refusal(Errors.GROUP_ID_NOT_FOUND, obstacle.message, hint=obstacle.hint)
 
     def _offsets(self, group: str) -> dict[TopicPartition, Any]:

@@ -38,7 +38,7 @@ ENGLISH: Final = "en"
 SYSTEM: Final = "system"
 """The preference value that selects the operating system's language."""
 MARKED_KEPT_MAX: Final = 8_192
-"""The maximum number of cached labels with glossary markup. The limit is higher than the total number of UI strings."""
+"""The size limit for the cache of labels that have glossary markup. It is large enough to hold every UI string."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,7 +112,7 @@ def tr_message(message: str) -> str:
 
 
 def placeholders(text: str) -> frozenset[str]:
-    """The named placeholders of a template, with their formats. Empty for an invalid template."""
+    """Return the named placeholders in a template, including their format specs. The result is empty if the template is invalid."""
     try:
         return frozenset(f"{name}:{spec}" for _, name, spec, _ in Formatter().parse(text) if name and name.isidentifier())
     except ValueError:
@@ -184,7 +184,7 @@ class _KoreanTemplate(str):
 def with_particles(text: str) -> str:
     """Resolve Korean particles, for example ``브로커 2이(가)`` → ``브로커 2가``.
 
-    After Latin letters, both forms are kept because the pronunciation is unknown.
+    If the preceding word is written in Latin letters, its pronunciation is unknown, so both forms of the particle are kept.
     """
 
     def choose(found: re.Match[str]) -> str:

@@ -57,7 +57,7 @@ SLOW_MS: Final = 120
 TICK_MS: Final = 1_000
 _SLOW_PARTS: Final = frozenset(Part) - {Part.TIMELINE}
 _HEARTBEAT_PARTS: Final = frozenset({Part.RATES, Part.CONNECTIONS, Part.QUORUM_OFFSETS})
-"""The parts of the model that node heartbeats keep changing, even when no clients are connected."""
+"""The parts of the model that change continuously because of node heartbeats, even when no clients are connected."""
 _TRAFFIC_PARTS: Final = _HEARTBEAT_PARTS | {Part.REPLICAS, Part.LAG, Part.LEDGER}
 """The parts of the model that keep changing while clients produce and consume."""
 _HEARTBEAT_KINDS: Final = frozenset({LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE, LinkKind.CONNECTION, LinkKind.LINK})
@@ -92,8 +92,8 @@ class MainWindow(QMainWindow):
         self.setAcceptDrops(True)
         self.setDockNestingEnabled(True)
         self.gateway = gateway
-        # ``cluster`` always reflects the live cluster. The model in the window context reflects the displayed time, which differs after a
-        # rewind.
+        # ``cluster`` always holds the live state. The model in the window context holds the state being displayed, which is older if the
+        # user has rewound.
         self.settings = settings if isinstance(settings, WindowSettings) else WindowSettings(settings)
         self.data_folder: Path | None = None
         """The cluster's data directory; None until it is known."""
@@ -258,7 +258,7 @@ class MainWindow(QMainWindow):
         self._show(changes)
 
     def _show(self, changes: ChangeSet) -> None:
-        """Update painted views immediately, and text and tables after a short delay."""
+        """Update the diagrams immediately. Text and tables are updated after a short delay."""
         self.context.frame_changed.emit(changes)
         self.sidebar.apply(changes, self.cluster.now_ms)
         self._pending.is_jump |= changes.is_jump
@@ -320,7 +320,7 @@ class MainWindow(QMainWindow):
     # --- for the program ------------------------------------------------------------------
 
     def show_link(self, link: Link) -> None:
-        """Select a link's target, and switch to its page."""
+        """Select the item that a link points to, and open its page."""
         self.context.show_link(link)
 
     def explain(self, link: Link) -> None:
@@ -364,7 +364,7 @@ class MainWindow(QMainWindow):
             super().keyPressEvent(event)
 
     def context_menu(self, link: Link) -> QMenu:
-        """The context menu for a link's target."""
+        """Build the context menu for the item that a link points to."""
         return context_menu(self.context, link)
 
     def open_palette(self) -> None:
@@ -405,7 +405,7 @@ class MainWindow(QMainWindow):
         return facts_of(self.context, view)
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        # Always accept the drop as a copy. After a move, the file manager would delete the file.
+        # Always treat the drop as a copy. If it were accepted as a move, the file manager would delete the original file.
         event.setDropAction(Qt.DropAction.CopyAction)
         event.setAccepted(bool(dropped_paths(event.mimeData())))
 
@@ -418,7 +418,7 @@ class MainWindow(QMainWindow):
     # --- leaving -----------------------------------------------------------------------------------
 
     def leave(self) -> None:
-        """Start closing, without asking about unfinished work."""
+        """Start closing the window without prompting the user about unfinished work."""
         if not self._is_closing:
             self._is_closing = True
             if self.context.has_cluster:

@@ -81,7 +81,7 @@ class TermedText(str):
 
     spans: tuple[TermSpan, ...]
     kind: type[str]
-    """The class whose ``format`` fills in the template."""
+    """The ``str`` class or subclass whose ``format`` method is used to fill in the placeholders."""
 
     def format(self, /, *args: object, **values: object) -> str:
         kind = self.kind

@@ -1,7 +1,7 @@
 """Prevents the demo traffic from using the user's topics and groups.
 
-A topic's name is not enough to establish ownership, because the user may pick the same name, or delete and recreate the topic. Ownership is
-therefore tracked by topic id. Groups have no comparable unique id, so a group is reused only if no other client appears to use it.
+A topic's name does not prove that the demo created it, because the user may pick the same name, or delete and recreate the topic. Ownership
+is therefore tracked by topic id. Groups have no such unique id, so a group is reused only if no other client appears to use it.
 """
 
 from __future__ import annotations

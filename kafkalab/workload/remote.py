@@ -16,7 +16,7 @@ from kafkalab.workload.status import WorkloadStatus
 
 WORKLOAD: Final = "kafkalab.workload.traffic:Workload"
 READABLE_RATE_PER_S: Final = 2.0
-"""The initial rate in the app, which is slow enough to read each record in the Flow view."""
+"""The demo producer's initial rate in the app. It is low enough for the user to read each record in the Flow view."""
 
 
 class RemoteWorkload:

@@ -1,6 +1,7 @@
-"""The demo traffic: a preset of built-in clients that run as threads, with their own topic and groups.
+"""The demo traffic: a predefined set of built-in clients that run in threads and use their own topic and groups.
 
-Starting, stopping and reconfiguring do not wait for the cluster. An unresponsive cluster shows up in the counters and in ``last_error``.
+Calls that start, stop or reconfigure the traffic return without waiting for the cluster. If the cluster is unresponsive, this is reflected
+in the counters and in ``last_error``.
 """
 
 from __future__ import annotations
@@ -97,9 +98,10 @@ class _Run:
 class Workload:
     """Starts and stops the demo traffic. All methods can be called from any thread.
 
-    :param topic: a topic to use even if it already exists. By default, the traffic only uses a topic that it created.
-    :param group_id: a group to use even if it already exists. By default, the traffic creates two groups.
-    :param data_dir: the cluster's directory, which stores the on/off state and the resources that the traffic created.
+    :param topic: the topic to use, even if it already exists. By default, the demo uses only a topic that it created itself.
+    :param group_id: the consumer group to use, even if it already exists. By default, the demo creates two groups.
+    :param data_dir: the cluster's data directory. It is used to save whether the demo traffic is enabled, and which topic and groups were
+        created for it.
     :param hub: the cluster's telemetry; see :class:`~kafkalab.workload.ownership.TopicIds`.
     """
 
@@ -191,7 +193,7 @@ class Workload:
         runs = list(self._runs)
         programs = [thread.program for run in runs for thread in run.threads]
         produced = [program.counts() for program in programs if program.spec.kind == "producer"]
-        # Both groups read every record, so only the first group is counted.
+        # Both groups read every record, so use only the first group's total to avoid counting records twice.
         consumers = [program for program in programs if program.spec.kind == "consumer" and program.spec.name != SAMPLE_ANALYTICS.name]
         return WorkloadStatus(
             running=self.is_running,

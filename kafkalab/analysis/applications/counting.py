@@ -175,7 +175,8 @@ def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:
     progress = _progress_in(application.reading(fact.group, topic), fact.place, client)
     is_set_by_tool = fact.is_commit and not session.has_joined and client is not progress.client
     if is_set_by_tool or (not fact.is_commit and fact.offset < progress.reported_commit):
-        # The group's offsets were reset, so the records are being reread on purpose. Reset the restart count.
+        # The group's offsets were reset, so the consumer is rereading the records on purpose. Clear the count of restarts at the same
+        # offset.
         progress.starts = 0
     if fact.is_commit and fact.offset > progress.reported_commit:
         client.instance.advanced_ms = fact.at_ms

@@ -1,7 +1,7 @@
 """Determines how a record differs from its neighbors. Such a difference usually explains why a consumer fails on the record.
 
-Field and header names count as record contents, so messages must insert them through the ``key`` placeholder. That placeholder's value is
-removed when a recording is saved without record contents.
+Field and header names are part of a record's contents, so message templates must use the ``key`` placeholder for them. This ensures that
+the names are redacted when a recording is saved without record contents.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from kafkalab.engine.record.batch import Record
 
 PEERS_MIN: Final = 2
 USUAL_SHARE: Final = 0.8
-"""The fraction of the neighboring records that must share a format for it to count as the usual format.
+"""A format is considered normal if at least this fraction of the neighboring records use it.
 
 The value is below 1, because there may be several bad records.
 """

@@ -97,8 +97,8 @@ def _on_membership(client: TrackedClient, sample: Sample) -> None:
         return
     latest = client.latest_session(row.groups[0])
     if row.api_key == ApiKey.LEAVE_GROUP and latest is not None and latest.ended_ms < sample.at_ms:
-        # Mark the latest session as having left the group, because kafka-go closes its coordinator connection first and then leaves the
-        # group over a new connection.
+        # kafka-go closes its coordinator connection first and then sends LeaveGroup over a new connection. Attribute the request to the
+        # session that has just ended.
         latest.has_left = True
         return
     session = client.session(row.groups[0], sample.at_ms)

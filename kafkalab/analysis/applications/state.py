@@ -18,7 +18,7 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 ENTRIES_MAX: Final = 256
-"""The maximum number of instances and topics tracked per application, and of clients tracked per instance."""
+"""The size limit for an application's instance and topic tables, and for each instance's client table."""
 SESSIONS_MAX: Final = 32
 SETUP_APIS: Final = frozenset(
     {*apis_with(ApiRole.HANDSHAKE, ApiRole.REPORT), ApiKey.METADATA, ApiKey.FIND_COORDINATOR, ApiKey.INIT_PRODUCER_ID}
@@ -75,7 +75,7 @@ class GroupSession:
 
 @dataclass(slots=True, eq=False)
 class TrackedClient:
-    """One client of an application instance. It covers all of the instance's connections with the same client id."""
+    """A Kafka client within an application instance. Connections from that instance are treated as one client if they share a client id."""
 
     id: str
     instance: Instance
@@ -112,8 +112,8 @@ class TrackedClient:
         possible = [session for session in self.sessions if topic in session.topics and session.protocol != "share"]
         possible = [session for session in possible if opened_ms <= session.ended_ms]
         active = [session for session in possible if session.started_ms <= at_ms <= session.ended_ms]
-        # A fetch can fall outside its session. A member may send one last fetch after leaving the group. A consumer with manually assigned
-        # partitions may fetch before it contacts the coordinator.
+        # A fetch can arrive before the group session starts or after it ends. A consumer with manually assigned partitions may fetch before
+        # it contacts the coordinator, and a member may send one last fetch after leaving the group.
         nearby = [session for session in possible if session.started_ms <= at_ms or session.protocol == "manual"]
         return [session for session in active if session.has_joined] or active or nearby[:1]
 
@@ -128,7 +128,7 @@ class Instance:
     last_ms: float
     ended_ms: float | None = None
     has_exited: bool = False
-    """Whether the process is known to have exited. Even without a known exit, an instance is considered ended once all its connections are
+    """Whether the process is known to have exited. Even if this is False, the instance is treated as stopped once all its connections are
     closed.
     """
     is_seen_from_start: bool = True
@@ -142,7 +142,7 @@ class Instance:
     apis: set[int] = field(default_factory=set)
     requested_topics: set[str] = field(default_factory=set)
     requested_group: str = ""
-    """The last group whose coordinator the instance looked up."""
+    """The group id from this instance's most recent coordinator lookup."""
     errors: dict[str, str] = field(default_factory=dict)
     """The latest error for each API. An API is included only if its most recent request failed."""
     waited_ms: dict[Wait, float] = field(default_factory=dict)
@@ -175,7 +175,9 @@ class Progress:
     session: GroupSession | None = None
     first_offset: int = -1
     has_earlier_range: bool = False
-    """Whether an earlier run or group session fetched records before reading started at ``first_offset``."""
+    """Whether the application had already fetched records from this partition in an earlier run or group session, before it started reading
+    at ``first_offset``.
+    """
     position: int = -1
     records_end: int = -1
     """The offset after the last delivered record. Unlike the fetch position, it excludes aborted records at the end of the last fetch."""
@@ -190,8 +192,8 @@ class Progress:
     starts: int = 0
     """The number of consecutive group sessions that started reading at ``first_offset``."""
     reported_commit: int = -1
-    """The committed offset according to the brokers' ledger reports. Unlike ``committed``, this offset is never newer than the fetches in
-    those reports.
+    """The committed offset that the brokers reported to the ledger. Fetches arrive in the same reports, so this value is never more recent
+    than the fetch data, whereas ``committed`` can be.
     """
     ignores_commits: bool = False
     """Whether the consumer started reading at an offset below the group's committed offset."""
@@ -212,7 +214,7 @@ class Progress:
 
 @dataclass(slots=True, eq=False)
 class Reading:
-    """Tracks how an application consumes one topic as part of one group. The group id is empty if the consumer has no group or its group
+    """Tracks an application's consumption of a topic in one consumer group. The group id is empty if the consumer has no group or its group
     cannot be determined.
     """
 
@@ -257,7 +259,7 @@ class Application:
     assignments: dict[str, set[tuple[str, int]]] = field(default_factory=dict)
     """The partitions that are currently assigned to the application, for each group in which it has a member."""
     transactions: Counter[bool] = field(default_factory=Counter)
-    """The number of committed (True) and aborted (False) transactions."""
+    """Transaction counts by outcome. The key is True for committed transactions and False for aborted transactions."""
     open_transactions: list[str] = field(default_factory=list)
     sampled_apis: set[int] = field(default_factory=set)
     """The APIs for which sampling skipped some requests. Counts derived from these APIs are lower bounds."""

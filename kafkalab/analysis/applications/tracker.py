@@ -40,8 +40,8 @@ RESTART_MS_MIN: Final = 2_000
 the process id is unknown.
 """
 PID_REUSE_MS_MIN: Final = 15_000
-"""The minimum time before a repeated pid is treated as a new run. A busy broker may still be handling requests from a process that has
-already exited.
+"""How long after a process exits its pid may be attributed to a new run. The delay is needed because a busy broker may still be handling
+requests from the old process.
 """
 RECONNECT_MS_MAX: Final = 60_000
 """The time within which a disconnected application instance is expected to reconnect or exit."""
@@ -173,7 +173,7 @@ class ApplicationTracker:
         self.summaries.pop(application.name, None)
 
     def _is_stray_connection(self, application: Application) -> bool:
-        """Whether an apparent application is really just a short-lived connection from another tracked process.
+        """Whether this entry is not a separate application, but just a short-lived connection from a process that is already tracked.
 
         This happens when a connection closes before its process can be identified.
         """

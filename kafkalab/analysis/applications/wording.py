@@ -240,7 +240,7 @@ def _idle_line(instance: Instance) -> str:
 
 
 def _state_line(application: Application) -> str:
-    """Describe the state of the application's latest run, and what it spent time waiting for."""
+    """Describe the state of the application's latest run, including where it spent time waiting."""
     latest = application.latest
     running = sum(instance.ended_ms is None for instance in application.instances)
     if latest.ended_ms is not None:

@@ -49,7 +49,7 @@ _WORKAROUNDS: Final = {
 
 
 def spelled(setting: str, *libraries: str) -> str:
-    """Return the name of a Java client config in the libraries that the client may be using.
+    """Translate a Java client config name to its equivalent in each library that the client may be using.
 
     If the libraries use different names, list all of them. If no name is known, return the Java name.
     """

@@ -19,8 +19,8 @@ class Burst:
     """Counts the requests or connection events within one time window."""
 
     client: Client
-    """The client that the finding is attributed to. Later bursts with the same key keep the first burst's client, so that generated ids
-    such as ``producer-1`` and ``producer-2`` share one finding.
+    """The client that the finding is attributed to. It stays the same for later bursts with the same key, so that generated ids such as
+    ``producer-1`` and ``producer-2`` do not each get a separate finding.
     """
     first_ms: float
     first: RequestId
@@ -38,7 +38,7 @@ class Bursts(Recent[Hashable, Burst]):
     """Tracks the current burst of client activity for each caller-defined key."""
 
     def add(self, key: Hashable, seen: Seen, window_ms: float, **amounts: int) -> Burst:
-        """Add a sampled request or connection event to the burst for ``key``, counting it by its sampling weight.
+        """Add a sampled request or connection event to the burst for ``key``. The burst's count increases by the sample's weight.
 
         A new burst starts if the current burst is older than ``window_ms``.
         """

@@ -1,4 +1,4 @@
-"""Reduces the findings of all diagnoses to one finding per cause."""
+"""Deduplicates findings across all diagnoses, so that each root cause is reported once."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.engine.telemetry.findings import Finding
 
 SYMPTOM_DELAY_MS: Final = 15_000
-"""The maximum time between two findings for one to be treated as a symptom of the other."""
+"""A finding can be treated as a symptom of another finding only if the two occur within this interval."""
 
 
 def root_causes(findings: Iterable[Finding], symptoms: Mapping[str, Collection[str]]) -> list[Finding]:

@@ -17,7 +17,9 @@ _DEFAULT_ID: Final = re.compile(
 
 
 def family_of(client_id: str) -> str:
-    """Return the family of a generated client id, such as ``producer-*`` for ``producer-7``. Custom client ids are returned unchanged."""
+    """Replace the counter in a generated client id with a wildcard, so that ``producer-7`` becomes ``producer-*``. Custom client ids are
+    returned unchanged.
+    """
     return client_id if (match := _NUMBERED.fullmatch(client_id)) is None else f"{match[1]}-*"
 
 
@@ -36,7 +38,7 @@ class Client(NamedTuple):
 
     @property
     def family(self) -> Client:
-        """This client's identity with the counter of a generated client id replaced by a wildcard, as in ``producer-*``."""
+        """The identity shared by clients whose generated ids differ only in their counter, such as ``producer-*``."""
         return Client(self.application, family_of(self.client_id))
 
     def __str__(self) -> str:

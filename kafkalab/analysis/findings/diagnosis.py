@@ -33,7 +33,7 @@ class ClientDiagnosis:
     """The name of the relevant config, as used by the Java client."""
     severity: ClassVar[Severity] = "warning"
     warns_after_ms: ClassVar[float] = 0
-    """How long a finding must be active in a fault-free cluster before it is shown as a warning. Until then, it is shown as a hint."""
+    """A finding starts as a hint, and becomes a warning once it has been active for this long with no cluster faults."""
     lasts_ms: ClassVar[float] = 60_000
     """A finding expires if it is not reported again within this time. Use 0 if :meth:`review` keeps reporting the problem for as long as it
     persists.
@@ -42,7 +42,9 @@ class ClientDiagnosis:
     """The API keys of the requests to pass to :meth:`on_request`. Include ``OPENED`` or ``CLOSED`` to receive connection events."""
     events: ClassVar[tuple[type[Event], ...]] = ()
     explains: ClassVar[Collection[str]] = ()
-    """The finding kinds and Kafka error names that are symptoms of this problem. They are hidden for the same client, group and topic."""
+    """The finding kinds and Kafka error names that are symptoms of this problem. A symptom is hidden if this problem is reported for the
+    same client, group and topic.
+    """
     explained_by: ClassVar[Collection[str]] = ()
     """The finding kinds that are root causes of this problem and are shown in its place. This is the inverse of ``explains``."""
     reads_ruled: ClassVar[bool] = False
@@ -51,7 +53,7 @@ class ClientDiagnosis:
     def __init__(self, cluster: ClusterMirror) -> None:
         self.cluster = cluster
         self.findings: Recent[tuple[Client, str], Finding] = Recent(FINDINGS_PER_KIND_MAX)
-        # Texts of findings that expired only because the client stopped sending requests.
+        # The messages of findings that expired without being fixed, because the client stopped sending requests.
         self._unresolved: dict[tuple[Client, str], str] = {}
 
     def on_request(self, seen: Seen) -> None:
@@ -66,7 +68,7 @@ class ClientDiagnosis:
         """
 
     def still_holds(self, finding: Finding) -> bool:
-        """Whether the problem persists, which keeps its finding active beyond ``lasts_ms``."""
+        """Whether the problem still exists. If so, the finding stays active even after ``lasts_ms`` has elapsed."""
         return False
 
     def spelled(self, client: Client) -> str:
@@ -94,7 +96,7 @@ class ClientDiagnosis:
         since_ms: float | None = None,
         error: str = "",
     ) -> None:
-        """Create or update the finding about a client and a subject.
+        """Create or update the finding for the given client and subject.
 
         :param client: the responsible client, or ``CLUSTER``.
         :param since_ms: when the problem started, if that was before its first report.
@@ -147,7 +149,7 @@ class ClientDiagnosis:
             self._end(key, joined((text, translatable("This problem has been resolved.")), " "))
 
     def end_silent(self) -> None:
-        """Expire the findings that were not reported again in time."""
+        """Expire any finding that has not been reported again within ``lasts_ms``."""
         for key, finding in list(self.findings.items()):
             if finding.is_over or self.cluster.now_ms - finding.last_ms <= self.lasts_ms or self.still_holds(finding):
                 continue

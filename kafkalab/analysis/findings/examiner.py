@@ -65,8 +65,8 @@ class Examiner:
         cluster = self._cluster
         cluster.now_ms, cluster.schemas = now_ms, schemas
         cluster.take_levels(levels)
-        # Sort by id first, because requests that a node reads together have the same timestamp. The sort by time below is stable, so it
-        # preserves this order.
+        # Sort by id first to break ties, because requests that a node reads at the same time share a timestamp. The next sort is by time
+        # and is stable, so it preserves this order.
         news: list[Seen | Event] = [*sorted(self._sampler.take(update, now_ms), key=attrgetter("id")), *events]
         for new in sorted(news, key=attrgetter("at_ms")):
             if isinstance(new, Seen):
@@ -88,7 +88,7 @@ class Examiner:
             diagnosis.end_silent()
 
     def findings(self, kind: str | None = None) -> list[Finding]:
-        """Return one finding per cause: active before resolved, warnings before hints, then newest first.
+        """Return one finding per root cause, sorted by status (active first), then severity (warnings first), then time (newest first).
 
         :param kind: return only findings of this kind, including any that are normally hidden as symptoms of another finding.
         """

@@ -69,7 +69,7 @@ class _Evidence:
 
 
 class Libraries:
-    """Tracks the libraries that each client may be using."""
+    """Tracks which Kafka client libraries each client could be using."""
 
     def __init__(self) -> None:
         self._by_instance: Recent[tuple[Client, str], _Evidence] = Recent()
@@ -94,7 +94,7 @@ class Libraries:
         evidence = self._latest.get(client, _Evidence())
         if evidence.library:
             return (evidence.library,)
-        # A client that skips version negotiation uses configured versions, so its API versions do not identify its library.
+        # If a client skips version negotiation, its API versions come from its configuration and cannot be used to identify the library.
         if not any(api == ApiKey.API_VERSIONS for api, _ in evidence.versions):
             return ()
         libraries = list(_VERSIONS[ApiKey.API_VERSIONS])

@@ -1,4 +1,4 @@
-"""Tracks group member details that are missing from the telemetry, using the members' requests to their coordinators."""
+"""Extracts group member details that telemetry does not provide from the requests that members send to their coordinators."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class SeenMember:
     heartbeat: RequestId  # the latest heartbeat, or the join request if there was no heartbeat yet
     connection: ConnectionId  # the connection to the coordinator
     gone_ms: float = math.inf
-    must_rejoin: bool = False  # the response to the latest heartbeat announced a rebalance
+    must_rejoin: bool = False  # The latest heartbeat response indicated that the group is rebalancing
 
     @property
     def is_classic(self) -> bool:
@@ -53,7 +53,7 @@ class Members(Recent[str, SeenMember]):
         self._gone_ms: Recent[str, float] = Recent()
 
     def of_client(self, client: Client, at_ms: float) -> list[SeenMember]:
-        """The client's members that had not left by ``at_ms``."""
+        """Return the group members that belong to a client, excluding any that had left their group by ``at_ms``."""
         return [member for member in self.values() if member.client == client and at_ms < member.gone_ms]
 
     def note_gone(self, event: RebalanceStepped) -> None:

@@ -32,7 +32,7 @@ class OutcomeDiagnosis(ClientDiagnosis):
         """
 
     def group_readings(self) -> Iterator[tuple[Reading, list[Progress]]]:
-        """Yield each topic that an application reads in a consumer group, with the progress in each partition.
+        """Yield each topic that an application consumes as part of a consumer group, along with its progress in each partition.
 
         Kafka Streams applications are skipped, because the library manages their commits.
         """

@@ -12,7 +12,7 @@ ENTRIES_MAX: Final = 2_000
 
 
 class Recent(OrderedDict[K, V]):
-    """A bounded dict that evicts the least recently set keys."""
+    """A bounded dict that evicts the least recently written entry when it is full."""
 
     def __init__(self, limit: int = ENTRIES_MAX) -> None:
         super().__init__()

@@ -33,7 +33,9 @@ class Operation(NamedTuple):
 
     client_name: str
     api: str
-    resource: str  # a partition for Produce; otherwise a topic, group or transactional id; empty if the request names none
+    # The partition for a Produce request, or the topic, group or transactional id for other requests. Empty if the request has none of
+    # these.
+    resource: str
 
 
 @dataclass(slots=True, kw_only=True)
@@ -48,7 +50,7 @@ class Rejection:
     resource: str
     group: str
     topic: str
-    is_final: bool  # the records themselves are invalid, so a later write cannot be a successful retry
+    is_final: bool  # The records themselves are invalid, so a retry can never succeed
     expects_topic: bool  # the Metadata request allowed auto-creation, so it was not just an existence check
     is_from_non_member: bool  # a commit was rejected because its sender never joined the group
     connection: ConnectionId
@@ -67,7 +69,8 @@ class Rejections:
     def __init__(self) -> None:
         self._failures: Recent[tuple[Operation, str], Rejection] = Recent(500)
         self._succeeded_ms: Recent[Operation, float] = Recent(10_000)
-        self._skipped_ms: Recent[tuple[str, str], float] = Recent()  # when sampling last skipped successes, by client name and API
+        # The last time that successful requests were left out of the sample, keyed by client name and API.
+        self._skipped_ms: Recent[tuple[str, str], float] = Recent()
         self._member_connections: Recent[ConnectionId, None] = Recent()
 
     def learn(self, seen: Seen) -> None:
@@ -179,6 +182,6 @@ def _resource_of(seen: Seen, found: FoundError) -> str:
 
 def _is_final(seen: Seen, resource: str, found: FoundError) -> bool:
     if found.code in (Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE):
-        # The error is final only for a single-record batch, because a producer can split a larger batch and send it again.
+        # Treat the error as permanent only for a single-record batch, because a producer can split a larger batch and retry.
         return any(str(part) == resource and part.record_count == 1 for part in seen.partitions)
     return found.code in (Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP)

@@ -26,7 +26,7 @@ ROWS_PER_SECOND: Final = 50
 ALL_ROWS_PER_SECOND: Final = 200
 """The total sampling budget, shared by all busy clients."""
 BYTES_PER_ROW: Final = 10_240
-"""The number of bytes in a large request that cost one extra unit of the sampling budget.
+"""A large request is charged one extra row from the sampling budget for each multiple of this size.
 
 With this value, sampling starts at about the same throughput at which the capture starts to truncate messages.
 """
@@ -56,8 +56,8 @@ class Seen:
         self.at_ms = row.at_ms
         self.connection = connection_id(row.connection)
         self.weight = 1
-        """The number of captured entries that this sample represents: the sample itself, plus the preceding skipped entries with the same
-        client and kind.
+        """The number of captured entries that this sample represents. This includes the sample itself and any entries of the same kind and
+        from the same client that were skipped just before it.
         """
         self.original: Seen | None = None
         """An earlier sample with an identical request and response. Its decoded messages are reused."""
@@ -94,7 +94,8 @@ class Sampler:
 
     def __init__(self) -> None:
         self._history = RequestHistory(keeps_rows=False)
-        self._allowances: Recent[tuple[int, int], tuple[float, float]] = Recent()  # remaining rows and time of last update
+        # Each sampling budget, as (rows remaining, time of last update).
+        self._allowances: Recent[tuple[int, int], tuple[float, float]] = Recent()
         self._last_idle: Recent[ConnectionId, Seen] = Recent(IDLE_CONNECTIONS_MAX)
 
     @property

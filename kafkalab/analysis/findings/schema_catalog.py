@@ -1,4 +1,4 @@
-"""The part of the schema registry that diagnoses can query."""
+"""The interface through which diagnoses query the schema registry."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Protocol
 
 
 class SchemaCatalog(Protocol):
-    """The registry's contents in memory. The methods are thread-safe, and never wait for the brokers."""
+    """An in-memory view of the schema registry. Its methods are thread-safe and never block on the brokers."""
 
     def versions(self, subject: str) -> Sequence[object]:
         """Return a subject's versions, excluding deleted versions."""

@@ -68,7 +68,7 @@ class ClusterMirror:
         self.errors: Recent[tuple[int, int], tuple[GivenError, ...]] = Recent()
         """The errors returned on open and recently closed connections, keyed by node id and connection id."""
         self.handshake_reasons: Recent[str, str] = Recent(200)
-        """Maps the explanation of a failed handshake to its category."""
+        """Maps each handshake failure message to its failure category."""
         self._nearest: Recent[tuple[str, int], str] = Recent(200)
         self._group_clients: Recent[tuple[str, str], Client] = Recent()  # keyed by group and client id
         self._closed: Recent[ConnectionId, None] = Recent()
@@ -80,7 +80,7 @@ class ClusterMirror:
 
     @property
     def calm_ms(self) -> float:
-        """The time since the last node failure, leader change, link fault or fault rule hit.
+        """The time elapsed since the last disruption: a node failure, a leader change, a network link fault or a triggered fault rule.
 
         Problems that occur shortly after such an event are not attributed to clients.
         """
@@ -97,13 +97,13 @@ class ClusterMirror:
     def client_of(self, member: lv.GroupMemberLevel) -> Client:
         """Return the client that a group member belongs to.
 
-        The member's captured join request is the preferred source, because after a failover the new coordinator knows only the client id.
+        Use the member's captured join request if possible, because after a failover the new coordinator knows only the client id.
         """
         joined = self.members.get(member.member_id)
         return Client(member.application, member.client_id) if joined is None else joined.client
 
     def client_in(self, group_id: str, client_id: str) -> Client:
-        """Return the client that most recently used a client id in a group."""
+        """Return the most recent client with the given client id in a group."""
         return self._group_clients.get((group_id, client_id)) or Client(fallback_name(client_id), client_id)
 
     def library(self, client: Client) -> str:
@@ -120,7 +120,7 @@ class ClusterMirror:
         return self.view.leader_replica(topic, partition)
 
     def nearest_topic(self, missing: str) -> str:
-        """A sentence that suggests the topic a client may have meant; empty if no name is similar."""
+        """Return a hint that suggests a similarly named topic, or an empty string if there is none."""
         key = (missing, len(self.topics))
         if key not in self._nearest:
             names = {name.lower(): name for name, level in self.topics.items() if not level.internal}

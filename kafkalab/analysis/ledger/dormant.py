@@ -1,6 +1,6 @@
 """Stores dormant attempts, which are successful produce attempts that the ledger no longer searches for retries.
 
-Skipping these attempts keeps the cost of the search independent of the number of past connections. They cannot be deleted yet, because a
+Skipping these attempts prevents the search from slowing down as old connections accumulate. The attempts cannot be deleted yet, because a
 late report from a paused or isolated broker may reveal that one of them was a retry.
 """
 
@@ -86,8 +86,8 @@ class DormantAttempts:
     def take_related(self, new: Sequence[Sent]) -> list[Sent]:
         """Remove and return the stored produce attempts of every connection that may have sent one of the records in ``new``.
 
-        Any stored attempt that is later than the attempts in ``new`` may be a retry. An earlier stored attempt matches a new attempt only
-        if their record timestamps overlap and at least one of the two is unacknowledged.
+        A stored attempt that was made after the attempts in ``new`` could always be a retry. An older attempt is relevant only if its
+        record timestamps overlap with a new attempt's, and at least one of the two attempts is unacknowledged.
         """
         if not (new and self._connections):
             return []

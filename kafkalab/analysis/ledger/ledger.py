@@ -38,7 +38,7 @@ default among clients.
 """
 CLIENT_IDS_MAX: Final = 1_000
 OTHER_CLIENTS: Final = "(other clients)"
-"""The placeholder client id for additional producers once a topic has reached :data:`CLIENT_IDS_MAX` client ids."""
+"""Once a topic has :data:`CLIENT_IDS_MAX` distinct client ids, any additional producers are grouped under this placeholder id."""
 ENTRIES_REPORTED_MAX: Final = 100
 """The maximum number of ledger entries of each kind that are published for one partition."""
 DELETED_TOPICS_MAX: Final = 10_000
@@ -121,7 +121,7 @@ class Ledger:
     def settle(self, wall_ms: float) -> tuple[list[RecordsLost], LedgerLevels]:
         """Evaluate the broker reports received so far.
 
-        Return events for newly lost records, and the ledger gauges that changed. The events have the timestamp ``wall_ms``.
+        Return the ledger gauges that changed, and events for any newly lost records. The events are timestamped with ``wall_ms``.
         """
         self._match_retries()
         self._update_groups()
@@ -168,8 +168,8 @@ class Ledger:
         if topic is None:
             if place.topic_id in self._deleted:
                 return None
-            # Treat an unknown topic id as the current topic with this name. An isolated broker may send a late report about an earlier
-            # topic with the same name, but the check above drops such reports once that topic is known to be deleted.
+            # Assume that an unknown topic id belongs to the current topic with this name. An isolated broker may still report on a deleted
+            # topic that had the same name, but the check above drops those reports once the deletion is known.
             topic = self._topics[place.topic_id] = _Topic(place.topic)
             self._ids[place.topic] = place.topic_id
         partition = topic.partitions.get(place.partition)
@@ -251,7 +251,8 @@ class Ledger:
             partition.writes.close(retries.close_settled())
             self._record_limits(partition, writer, retries)
         size_bytes = sum(retries.size_bytes for retries in self._retries.values()) if unmatched else 0
-        # When memory is full, batches from producers without failures are evicted before batches that are awaiting a retry.
+        # When the memory limit is reached, first evict batches from producers that have had no failures. Batches that are awaiting a retry
+        # are evicted last.
         is_full = size_bytes > ATTEMPTS_BYTES_MAX
         old = [item for item in self._retries.items() if is_full or item[1].last_ms < self._now_ms - RETRY_WITHIN_MS] if unmatched else []
         for (partition, writer), retries in sorted(old, key=_eviction_key):

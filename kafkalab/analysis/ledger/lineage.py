@@ -1,4 +1,4 @@
-"""Tracks which records are in the log of a partition's current leader.
+"""Tracks which records still exist in the current partition leader's log.
 
 Offsets are reused after a truncation, but never within a leader epoch, so an (epoch, offset) pair identifies a record permanently. A
 leader's log contains the record if the epoch's end offset in that log is greater than the record's offset (KIP-101).
@@ -18,11 +18,13 @@ _FIRST_LEADER: Final = LedgerStep(leader_epoch=0)
 
 
 class Lineage:
-    """The leader epoch history of one partition. The history starts with an empty log, which brokers do not report."""
+    """The leader epoch history of one partition. The log is assumed to be empty at first, because brokers do not report this initial
+    state.
+    """
 
     def __init__(self) -> None:
         self.leader = _FIRST_LEADER
-        """The leader change that elected the current leader."""
+        """The most recent leader change."""
         self.start_offset = 0
         self.deleted_ms = -1.0
         self.unobserved_end = 0
@@ -38,7 +40,9 @@ class Lineage:
         self._partings: tuple[tuple[int, int], ...] = ()
 
     def kept_end(self, leader_epoch: int) -> int:
-        """Return the first offset at which records written in this epoch count as lost."""
+        """Return the end offset of the records that survive from this epoch. Any records that the epoch wrote at or after this offset count
+        as lost.
+        """
         if leader_epoch > self.leader.leader_epoch:
             return OPEN_END
         return max(self._bounds.get(leader_epoch, (0, 0))[1], self._deleted.get(leader_epoch, 0))
@@ -48,7 +52,7 @@ class Lineage:
         return offset < self.kept_end(leader_epoch)
 
     def successor(self, leader_epoch: int) -> LedgerStep:
-        """Return the leader change that determined where the given epoch ends in the current log."""
+        """Return the leader change that ended or truncated the given epoch."""
         return self._successors.get(leader_epoch, self.leader)
 
     def common_end(self, leader_epoch: int) -> int:
@@ -58,12 +62,12 @@ class Lineage:
         return min((offset for epoch, offset in self._partings if epoch > leader_epoch), default=OPEN_END)
 
     def begin(self, node_id: int, log: LeaderBounds) -> bool:
-        """Record a leader's log, and return whether the leader is new."""
+        """Update the epoch history from the log bounds that a leader reported. Return whether this is a new leader."""
         if log.leader_epoch <= self.leader.leader_epoch:
             return False
         entries = [(epoch, start) for epoch, start in log.epochs if epoch < log.leader_epoch]
-        # The first report received for an epoch may be a later report of a record deletion, so prefer the epoch's recorded start offset to
-        # the current log end offset.
+        # Use the epoch's recorded start offset if there is one. The log end offset may already have advanced, because the first report to
+        # arrive can be about a record deletion later in the epoch.
         entries.append((log.leader_epoch, dict(log.epochs).get(log.leader_epoch, log.end_offset)))
         ends = [start for _, start in entries[1:]] + [OPEN_END]
         bounds = {epoch: (start, end) for (epoch, start), end in zip(entries, ends, strict=True)}

@@ -44,13 +44,15 @@ class Markers:
 
 
 class GroupProgress:
-    """A group's progress in a partition. Undelivered records between its first and current positions count as skipped."""
+    """A consumer group's progress in a partition. A record counts as skipped if it is between the group's initial and current positions but
+    was never delivered.
+    """
 
     def __init__(self, group: str, place: LogPlace, lineage: Lineage, markers: Markers) -> None:
         self.group = group
         self.last_given: Given | None = None
         self.last_commit: GroupOffset | None = None
-        """The latest commit, kept until a fetch starts below the committed offset."""
+        """The group's latest commit. It is cleared if the group later fetches from an earlier offset."""
         self.limits: frozenset[LedgerLimit] = EMPTY_SHARE.limits
         self.share: GroupShare | None = None
         """This partition's current contribution to the topic's totals."""
@@ -74,11 +76,11 @@ class GroupProgress:
         self._first_offset = -1
         self._position = -1
         self._jumps: dict[int, tuple[LedgerCause, LedgerStep, LedgerStep]] = {}
-        """The causes of jumps in the group's position, keyed by the offset at which the group resumed."""
+        """The reason for each jump in the group's position, keyed by the offset that the group jumped to."""
         self._repeats: tuple[LedgerEntry, ...] = ()
         self._skipped_earlier = 0
         self._rewound_from = -1
-        """The committed offset from which a consumer has rewound, or -1 if there has been no rewind since the last commit."""
+        """The offset that was committed before the consumer rewound, or -1 if it has not rewound since the last commit."""
 
     @property
     def fetched(self) -> range:
@@ -158,7 +160,7 @@ class GroupProgress:
         self._repeats, self.limits = (), EMPTY_SHARE.limits
 
     def is_ahead(self, offset: int) -> bool:
-        """Whether an offset is beyond everything delivered to the group."""
+        """Whether an offset is past the last record delivered to the group."""
         return not self._given or offset > self._given[-1][1]
 
     def counts(self, log_end: int) -> tuple[GroupShare | None, tuple[LedgerEntry, ...]]:
@@ -188,8 +190,8 @@ class GroupProgress:
 
     def _explain_jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
         commit, lineage = self.last_commit, self._lineage
-        # Also attribute the jump to a deletion if the previous position was deleted, because a consumer may resume at the end of the log
-        # after OFFSET_OUT_OF_RANGE.
+        # If the records at the group's previous position were deleted, the deletion also explains a jump past the log start offset. After
+        # OFFSET_OUT_OF_RANGE, a consumer may reset to the end of the log.
         if offset <= lineage.start_offset or (self._position < lineage.start_offset and (commit is None or commit.offset < offset)):
             deletion = LedgerStep(lineage.deleted_ms, lineage.leader.node_id, lineage.leader.leader_epoch, lineage.start_offset)
             return "deleted", deletion, self._last_step

@@ -4,7 +4,7 @@ A Fetch request has no group id, and goes to the partition leader rather than to
 the same client (same application, instance and client id) meets one of these conditions:
 
 * It has just requested the group's committed offset, as every consumer does before it reads.
-* It was consuming for the group, and stopped at this offset when its connection or the leader changed.
+* It was already consuming as part of the group, and had reached this fetch offset when it reconnected or the leader changed.
 * It commits the offsets that were delivered on this connection.
 
 Unmatched fetches are kept, because the coordinator's report may arrive later.
@@ -29,15 +29,15 @@ CONNECTIONS_MAX: Final = 256
 WAITING_MAX: Final = 64
 """The maximum number of groups, offset lookups and connections tracked per partition. The oldest entries are evicted.
 
-This also limits how many fetched offset ranges a connection can have before they are attributed to a group.
+This also limits the number of fetched offset ranges that are buffered for a connection whose group is not yet known.
 """
 HOLES_MAX: Final = 4_096
 """The maximum number of gaps in a fetched offset range that is not yet attributed to a group.
 
-The fetches of a consumer without a group are never attributed, so its list of gaps would otherwise grow without bound.
+Without this limit, the list of gaps would grow forever for a consumer that does not belong to any group.
 """
 SEEK_WITHIN_MS: Final = 30_000.0
-"""After looking up its committed offset, a consumer may seek and start at a different offset. This is the time allowed for that seek."""
+"""How long after looking up its committed offset a consumer may seek to a different offset and still be matched to the group."""
 
 _Client = tuple[str, str, str]
 
@@ -68,12 +68,12 @@ class PartitionReaders:
         self._settled_start = self._settled_end = 0
         """The log start and end offsets as of the last update of the group counts."""
         self._questions: dict[tuple[_Client, str, bool], OffsetQuestion] = {}
-        """Committed offset lookups, keyed by (client, group, is latest).
+        """Recent lookups of committed offsets, keyed by client, group, and a flag that is True for the latest lookup.
 
         The previous lookup is also kept, because the fetches that followed it may be reported late.
         """
         self._bound: dict[ConnectionId, str | None] = {}
-        """The group of each connection; None if it is ambiguous."""
+        """Maps each connection to its consumer group, or to None if the group is ambiguous."""
         self._waiting: dict[ConnectionId, deque[Given]] = {}
 
     def take(self, fact: Given | GroupOffset, left: Mapping[ConnectionId, float]) -> None:

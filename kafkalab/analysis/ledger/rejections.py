@@ -33,6 +33,6 @@ class PendingRejections:
 
 
 def _repeats(later: Rejection, earlier: Rejection) -> bool:
-    """Whether a batch contains records of an earlier batch. Some clients regroup records when they retry, and others reset timestamps."""
+    """Whether a batch repeats records from an earlier batch. Some clients regroup records when they retry, and others reset timestamps."""
     overlaps = later.first_timestamp <= earlier.last_timestamp and earlier.first_timestamp <= later.last_timestamp
     return later.checksum == earlier.checksum or (overlaps and later.records != earlier.records)

@@ -38,7 +38,9 @@ class NumberedBatch:
 
     @property
     def contents(self) -> Hashable:
-        """A content key that is equal for batches with the same producer and records, regardless of producer epoch and sequence number."""
+        """A key for comparing batches by content. Batches with the same producer and records have the same key, even if their producer
+        epochs and sequence numbers differ.
+        """
         if self._contents is None:
             header = read_header(self._head)
             of_header = crc32c(bytes(header.size_bytes - HEADER_BYTES), crc32c(self._head[CRC_START:]))

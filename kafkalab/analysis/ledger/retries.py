@@ -3,12 +3,12 @@
 A batch with a producer id is identified by its first sequence number; see :mod:`~kafkalab.analysis.ledger.renumbering`. Other batches are
 compared record by record, because librdkafka regroups retried records into new batches.
 
-An equal record counts as a retry only if the producer had a reason to resend it:
+An identical record counts as a retry only if the producer had a reason to resend it:
 
 - The first attempt failed, or it got no response and the record arrived again on another connection.
   The key, value and headers must match. The timestamp may differ, because some clients reset it.
-- The record arrived on another connection after a success response that the client may not have read,
-  or the retry overtook the first attempt. In these cases, the timestamp must match too.
+- The record was resent on another connection, and the client may not have read the successful response to the first attempt. Alternatively,
+  the retry was processed before the first attempt. In both cases, the timestamp must also match.
 
 Reports from different brokers arrive in any order, so matching is repeated after each report. It skips the attempts in
 :mod:`~kafkalab.analysis.ledger.dormant`. A batch is decoded at most once, and only if one of the cases above can apply.
@@ -31,8 +31,8 @@ ACTIVE_CONNECTIONS: Final = 64
 Older connections are searched only if they were involved in a failure or a retry.
 """
 SETTLED_PRINTS_MAX: Final = 20_000
-"""The number of stored record fingerprints above which old produce attempts are evicted. Attempts that are still awaiting a retry
-are kept.
+"""Old produce attempts are evicted once the number of stored record fingerprints exceeds this limit. Attempts that are still awaiting a
+retry are kept.
 """
 FAILOVER_MS: Final = 10_000.0
 """A write within this time after a leader change may be a retry of a request that never reached the previous leader."""
@@ -41,7 +41,7 @@ FRESH_MS: Final = 500.0
 
 
 class Copy(NamedTuple):
-    """One attempt to send the records of a :class:`FailedRun`."""
+    """A single attempt to send the records in a :class:`FailedRun`."""
 
     attempt: Attempt
     offset: int
@@ -51,7 +51,7 @@ class Copy(NamedTuple):
 
 
 class FailedRun(NamedTuple):
-    """A run of consecutive records that were always sent together and had at least one failed produce attempt.
+    """A sequence of consecutive records that were sent together in every produce attempt, where at least one attempt failed.
 
     Other ledger modules refer to such a run as a "case".
     """
@@ -80,7 +80,7 @@ class Retries:
         self._active_bytes = 0
         self.last_ms = 0.0
         self.cases: tuple[FailedRun, ...] = ()
-        """The runs of records with a failed send attempt, as found by the last :meth:`match`. Later attempts can change this result."""
+        """The :class:`FailedRun` entries found by the last call to :meth:`match`. They may change as more produce attempts arrive."""
         self.is_incomplete = False
         """Whether retries may have been missed, because a batch could not be compared or was evicted too early."""
         self.has_broken = False
@@ -271,7 +271,7 @@ class _Timestamps:
 
 
 def _pop_match(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
-    """Remove and return the oldest matching record that this batch may be resending."""
+    """Remove and return the oldest previously sent record for which this batch could be a retry."""
     by_connection = waiting.get(key)
     for connection, queue in by_connection.items() if by_connection else ():
         last = queue[0][-1][0].attempt
@@ -330,13 +330,13 @@ def _failed_runs(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterato
 
 
 def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent], is_shuffled: bool) -> Attempt | None:
-    """Return the last batch that overtook a retried record, or None.
+    """Return the last batch that was appended out of order, ahead of a retried record, or None if there is none.
 
     Such a batch was created after the record, but was appended between the record's first attempt and its retry. Only the connections that
     carried the record are considered, because other connections may belong to another producer with the same client id.
 
-    :param is_shuffled: whether a connection closed with requests in flight. If so, the first attempts that a broker saw may already be
-        retries, in any order.
+    :param is_shuffled: whether a connection closed with requests in flight. If so, the original requests may never have reached the broker,
+        and the retries may have arrived in any order.
     """
     if retry.is_idempotent or retry.attempt.offset < 0:
         return None

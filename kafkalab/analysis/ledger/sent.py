@@ -60,7 +60,9 @@ class Sent:
         self.first_timestamp, self.last_timestamp = header.base_timestamp, max(header.base_timestamp, header.max_timestamp)
         self.is_idempotent = header.producer_id >= 0
         self.prints: list[RecordPrint | None] | None = None
-        """One fingerprint per record, or one per idempotent batch. A None entry marks a record whose outcome is final."""
+        """The fingerprints of the batch's records. An idempotent batch has a single fingerprint for the whole batch. An entry is set to
+        None once the record's outcome is final.
+        """
         self.numbered = NumberedBatch(attempt.batch) if self.is_idempotent else None
         if self.numbered is not None:
             self.prints = [(self.numbered.name, 0)]

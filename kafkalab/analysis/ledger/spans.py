@@ -1,4 +1,4 @@
-"""A growing set of offsets in bounded memory."""
+"""A set of offsets whose memory use stays bounded as offsets are added."""
 
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ class OffsetSpan(NamedTuple):
 class Spans:
     """A set of offsets, stored as sorted, non-overlapping spans.
 
-    Old spans are merged to save memory. Merging non-adjacent spans keeps the number of offsets, but loses their exact values.
+    Old spans are merged to save memory. After non-adjacent spans are merged, the count is still correct, but the individual offsets are no
+    longer known.
     """
 
     __slots__ = ("_ends", "_sizes", "_starts", "_times", "size")
@@ -60,7 +61,7 @@ class Spans:
         return self.size - before
 
     def _insert(self, start: int, end: int, at_ms: int) -> None:
-        """Add the parts of an offset range that no span covers yet.
+        """Add the parts of an offset range that are not already covered by an existing span.
 
         Ranges can overlap, because an idempotent retry is acknowledged with the offsets of the original batch.
         """
@@ -79,7 +80,9 @@ class Spans:
         return self._starts, self._ends, self._sizes, self._times
 
     def since(self, offset: int) -> Iterator[OffsetSpan]:
-        """Yield the spans from an offset onward, merging adjacent spans. If the offset splits a span, that span's size is a lower bound."""
+        """Yield the spans from an offset onward, merging adjacent spans. If the offset falls inside a span, the size reported for that span
+        is a lower bound.
+        """
         joined: OffsetSpan | None = None
         for at in range(bisect_right(self._ends, offset), len(self)):
             start, end, size = self._starts[at], self._ends[at], self._sizes[at]
@@ -95,7 +98,7 @@ class Spans:
             yield joined
 
     def is_vague_at(self, offset: int) -> bool:
-        """Whether merged spans make it impossible to count exactly how many of the set's offsets are below ``offset``."""
+        """Whether the exact number of offsets below ``offset`` is unknown because spans have been merged."""
         at = bisect_right(self._ends, offset)
         return at < len(self) and self._starts[at] < offset and self._sizes[at] < self._ends[at] - self._starts[at]
 

@@ -24,7 +24,9 @@ _Acknowledged = tuple[int, Writer, int, int]
 
 
 class LedgerCount(int):
-    """A record count that also identifies the counted records. It prints as ``5`` or ``at least 5``."""
+    """A record count that also provides the offsets of the records. It is displayed as ``5``, or as ``at least 5`` if it is a lower
+    bound.
+    """
 
     is_lower_bound: bool
     """Whether the count is only a lower bound. This is the case when the brokers cannot determine the exact number."""
@@ -86,7 +88,7 @@ def _format_counts(counts: Any) -> str:
 
 @dataclass(frozen=True, slots=True)
 class ProducerLedger:
-    """The outcome of the records produced by one client id or application."""
+    """Summarizes what happened to the records produced by one client id or application."""
 
     acknowledged: LedgerCount
     """Records for which a successful response was delivered to the producer."""
@@ -107,7 +109,7 @@ class ProducerLedger:
 
 @dataclass(frozen=True, slots=True)
 class GroupLedger:
-    """The records that a group fetched again or skipped."""
+    """The records that a consumer group skipped or fetched more than once."""
 
     fetched_again: LedgerCount
     skipped: LedgerCount

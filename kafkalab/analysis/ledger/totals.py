@@ -1,4 +1,4 @@
-"""The ledger's record counts for one topic. Each partition adds its own changes, so the totals never have to be recomputed."""
+"""The ledger's record counts for one topic. Each partition updates the totals incrementally, so they never have to be recomputed."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class Writer(NamedTuple):
 
     @classmethod
     def of(cls, fact: WrittenRuns | Attempt | Rejection | LedgerEntry | ProducerCounts) -> Writer:
-        """Return the producer identity of a broker report, ledger entry or record count."""
+        """Return the producer that a broker report, ledger entry or record count refers to."""
         return cls(fact.client_id, fact.application or fallback_name(fact.client_id))
 
 
@@ -54,7 +54,7 @@ class TopicTotals:
         self.limits: set[tuple[Writer, LedgerLimit]] = set()
         """The reasons why a producer's record counts are only lower bounds, as (producer, reason) pairs."""
         self._shares: dict[str, Counter[GroupShare]] = {}
-        """For each group, the number of partitions that contribute each distinct ``GroupShare`` value."""
+        """For each group, maps a ``GroupShare`` value to the number of partitions that have that value."""
         self._fetched: dict[str, dict[int, tuple[int, int, int]]] = {}
         """The fetched offset ranges, keyed by group and then by partition."""
 

@@ -16,9 +16,10 @@ from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate
 
 
 class CaseVerdict(NamedTuple):
-    """The outcome for a run of records that had a failed produce attempt.
+    """Describes what happened to a sequence of records after an attempt to produce them failed.
 
-    It consists of ledger entries and corrections to the broker-reported acknowledgements. Each correction is a (leader epoch, offset) pair.
+    The result contains ledger entries, along with corrections to the acknowledgements that the brokers reported. Each correction is a
+    (leader epoch, offset) pair.
     """
 
     entries: list[LedgerEntry]
@@ -31,7 +32,7 @@ class CaseVerdict(NamedTuple):
 
 
 def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:
-    """Determine the outcome for a run of records that had a failed produce attempt.
+    """Determine what happened to a sequence of records after an attempt to produce them failed.
 
     If the leader deduplicated an idempotent batch, all attempts refer to the same position in the log.
     """

@@ -1,4 +1,4 @@
-"""Tracks the acknowledged writes to one partition and their outcome."""
+"""Tracks the acknowledged writes to one partition, and what later happened to those records."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ STREAMS_MAX: Final = 256
 CASES_MAX: Final = 1_000
 """The maximum number of ``FailedRun`` entries (records with a failed produce attempt) kept per partition.
 
-An evicted entry still contributes its last known outcome to the record counts.
+An evicted entry remains in the record counts, based on its last known outcome.
 """
 
 _Ranges = dict[tuple[Writer, int], list[tuple[int, int]]]
@@ -31,7 +31,7 @@ _Ranges = dict[tuple[Writer, int], list[tuple[int, int]]]
 
 @dataclass(slots=True, eq=False)
 class _Stream:
-    """The writes that have the same producer, leader epoch and acks value."""
+    """A group of writes that share a producer, leader epoch and acks value."""
 
     writer: Writer
     leader_epoch: int
@@ -50,15 +50,15 @@ class PartitionWrites:
         self.entries: Sequence[LedgerEntry] = ()
         self.limits = totals.limits
         self.is_dirty = False
-        """Whether there has been a change that may affect more than just the number of acknowledged records."""
+        """Whether anything other than the number of acknowledged records may have changed."""
         self._place = place
         self._lineage = lineage
         self._streams: dict[tuple[Writer, int, int], _Stream] = {}
         self._cases: tuple[FailedRun, ...] = ()
         self._tally = totals.written
         self._judged: Mapping[tuple[Writer, str], int] = {}
-        """The record counts that the last evaluation of this partition added to the topic's totals. The next evaluation subtracts them
-        first.
+        """The counts that were added to the topic's totals when this partition was last evaluated. They are subtracted before the new
+        counts are added.
         """
         self._unheard: _Ranges = {}
         self._forgotten_ends: dict[Writer, int] = {}
@@ -113,7 +113,7 @@ class PartitionWrites:
         self.is_dirty = True
 
     def close(self, cases: Sequence[FailedRun]) -> None:
-        """Store the runs of failed records that are final, meaning that later produce attempts cannot affect them."""
+        """Store the ``FailedRun`` entries that can no longer be affected by later produce attempts."""
         if not cases:
             return
         self._cases = (*self._cases, *cases)
@@ -128,7 +128,7 @@ class PartitionWrites:
         self.is_dirty = True
 
     def new_leader(self) -> None:
-        """Handle a change of the partition's leader epoch history."""
+        """Handle a change in the partition's leader epoch history."""
         self.is_dirty = True
         self.limits.update((writer, "bounds") for writer, end in self._forgotten_ends.items() if end > self._lineage.leader.offset)
 

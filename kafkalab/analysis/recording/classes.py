@@ -57,7 +57,7 @@ def current_layouts() -> Layouts:
 
 
 def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
-    """Convert data written by another KafkaLab version to this version's named tuple field order.
+    """Reorder the named tuple fields in data written by another KafkaLab version to match the current version.
 
     Unknown fields are dropped, and missing fields get their defaults. Malformed data is returned unchanged, and is rejected later by type
     validation.
@@ -82,8 +82,8 @@ def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
                 for key, value in stored.items()
             }
         case inspect.UnionType(), _:
-            # The type of the stored value determines which union member it belongs to, because at most one member is stored as a list and
-            # at most one as a map.
+            # It is safe to try each union member in turn. At most one member is stored as a list and at most one as a map, so only one can
+            # match the stored value.
             for member in described.types:
                 stored = rearranged(stored, member, layouts)
     return stored

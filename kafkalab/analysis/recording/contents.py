@@ -30,19 +30,23 @@ from kafkalab.engine.telemetry.zookeeper import ZnodeKey, ZnodeLevel
 LEFT_OUT: Final = "…"
 _QUOTING: Final = tuple(kind.__name__.encode() for kind in (FindingsKey, HeldKey, HeldEnded, RuleHit, ZnodeKey))
 _MAGIC: Final = 2
-"""The magic byte of record batch format v2. Older formats store keys and values at the position of the v2 batch header."""
+"""The magic byte for record batch format v2. In older formats, the bytes that would hold the v2 batch header can contain keys and
+values.
+"""
 
 
 def may_quote_records(encoded_frames: bytes) -> bool:
     """Whether encoded telemetry frames may contain record contents that :func:`frame_without_contents` must remove.
 
-    Most frames contain none, and can be stored without being decoded.
+    Most frames contain no record data and can be stored without being decoded.
     """
     return any(name in encoded_frames for name in _QUOTING)
 
 
 def frame_without_contents(frame: RecordedFrame) -> RecordedFrame:
-    """Remove record keys and values from a telemetry frame. They can appear in findings, and in requests that a fault rule is holding."""
+    """Remove record keys and values from a telemetry frame. They can appear in findings and in requests that are being held by a fault
+    rule.
+    """
     return frame._replace(
         events=[*map(_redact_event, frame.events)], levels={key: _level(key, level) for key, level in frame.levels.items()}
     )

@@ -92,14 +92,14 @@ def is_recording(path: Path) -> bool:
 
 
 def path_of_part(path: Path, name: str) -> Path:
-    """Return the recording path for a named run when several runs are recorded. For example, ``audit.kafkalab`` becomes
+    """Add a run's name to a recording path, so that each run gets its own file. For example, ``audit.kafkalab`` becomes
     ``audit-NAME.kafkalab``.
     """
     return path.with_name(f"{path.stem}-{name}{path.suffix}")
 
 
 def opening_line(path: Path, at_s: float | None = None) -> str:
-    """The command line that opens a recording at ``at_s`` seconds from its start."""
+    """Return the command line that opens a recording and seeks to ``at_s`` seconds."""
     words = ["kafkalab", "open", str(path), *(() if at_s is None else ("--at", f"+{math.ceil(at_s * 1000) / 1000:.3f}"))]
     return subprocess.list2cmdline(words) if os.name == "nt" else shlex.join(words)
 
@@ -134,7 +134,8 @@ def save_recording(path: Path, recording: Recording, requests: RingUpdate | None
 def check_writable(path: Path) -> None:
     """Create a recording's directory and check that a file can be created in it.
 
-    :raises RecordingError: if that fails, or if the path exists and is neither a finished recording nor an empty file.
+    :raises RecordingError: if the directory cannot be created or written to, or if the path exists and is neither a finished recording nor
+        an empty file.
     """
     with explained_writing(path):
         if path.exists() and not (path.is_file() and (path.stat().st_size == 0 or is_recording(path))):

@@ -41,7 +41,7 @@ class RecordedFrame(NamedTuple):
 
     events: Sequence[Event]
     levels: Mapping[LevelKey, Level | None]
-    dropped: int  # events that the hub's queue has dropped so far
+    dropped: int  # The total number of events dropped from the telemetry hub's queue
     at_ms: float
 
 

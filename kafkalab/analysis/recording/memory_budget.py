@@ -14,7 +14,7 @@ BASE_BYTES: Final = 100_000_000
 BYTES_PER_FILE_BYTE: Final = 5_000
 BLOCK_MEMORY_BYTES_MAX: Final = 500_000_000
 _REFERENCE_BYTES: Final = 16
-"""The memory for the two pointers to each decoded value: one in the plain data, and one in the object built from that data."""
+"""The memory used by references to a decoded value. There are two: one from the raw decoded data, and one from the object built from it."""
 _OBJECT_BYTES: Final = 64
 _CHARACTER_BYTES: Final = 4
 
@@ -38,7 +38,7 @@ Formats that are not listed decode to singletons.
 
 
 class MemoryBudget:
-    """Keeps the decoded size of a file proportional to its size on disk."""
+    """Limits the memory used to decode a file, in proportion to the file's size on disk."""
 
     def __init__(self, file_bytes: int) -> None:
         self._left_bytes = BASE_BYTES + BYTES_PER_FILE_BYTE * file_bytes

@@ -26,10 +26,10 @@ _log = logging.getLogger("kafkalab.recording")
 POLL_MS: Final = 250.0
 EVENTFUL_POLL_MS: Final = 50.0
 EVENTFUL_MS: Final = 2_000.0
-"""The period after an event during which every gauge update from the nodes is recorded."""
+"""How long to keep recording every gauge update after an event occurs."""
 WRITE_INTERVAL_MS: Final = 1_000.0
-"""The interval between writes to the recording file. If the process is killed, the lost data covers at most this interval plus one poll
-interval.
+"""The interval between writes to the recording file. If the process is killed, at most one write interval plus one poll interval of data is
+lost.
 """
 
 
@@ -47,7 +47,8 @@ class Recorder:
 
     def __init__(self, hub: TelemetryHub, about: About, path: Path | None = None, now_ms: Callable[[], float] = _wall_ms) -> None:
         self._file = None if path is None else GrowingFile(path, about)
-        # Limit a file by size but not by age, so that a long run keeps its earliest frames until the size limit is reached.
+        # When recording to a file, apply only the size limit and not the age limit, so that the start of a long run is kept for as long as
+        # possible.
         self._recording = Recording() if path is None else Recording(minutes=math.inf)
         self._recording.about = about
         self._ring = hub.requests
@@ -76,7 +77,7 @@ class Recorder:
             self._poll()
 
     def note(self, event: Event) -> None:
-        """Record any pending telemetry, and then an extra event that was not published through the telemetry hub."""
+        """Record an event that was not published through the telemetry hub. Any pending telemetry is recorded first."""
         with self._guarded():
             self._poll(event)
         self._woken.set()

@@ -32,8 +32,8 @@ open.
 BLOCK_BYTES: Final = 256_000
 STATES_PER_TIME: Final = 30
 STATES_PER_SIZE: Final = 16
-"""The minimum number of state snapshots in a recording that has reached its limit. Eviction drops the data between two snapshots, so with N
-snapshots it drops about 1/N of the recording.
+"""The minimum number of state snapshots in a full recording. Data is evicted one snapshot interval at a time, so with N snapshots, each
+eviction drops about 1/N of the recording.
 """
 
 
@@ -60,7 +60,7 @@ class Recording:
         self._state = FoldedState()
         self._state_ms: float | None = None
         self._since_state = 0.0
-        """The fraction of the size limit used by the blocks after the last snapshot."""
+        """The size of the blocks added since the last snapshot, as a fraction of the size limit."""
         self.set_bounds(minutes, size_mb)
 
     def set_bounds(self, minutes: float, size_mb: float) -> None:
@@ -148,7 +148,9 @@ class Recording:
                 yield from frame.events
 
     def read_requests(self, cursor: Cursor) -> RingUpdate:
-        """Return the captured requests that were loaded from the file. This mirrors the cluster host's method of the same name."""
+        """Return the captured requests that were loaded from the file. This has the same interface as ``read_requests`` on the cluster
+        host.
+        """
         update = self.requests or _NO_REQUESTS
         return update._replace(finished=(), topic_names={}) if cursor == update.cursor else update
 

@@ -21,13 +21,13 @@ from kafkalab.engine.telemetry.ring import Cursor, RingUpdate, RowChunk, size_of
 from kafkalab.engine.telemetry.rules import AppliedRule
 
 REQUESTS_BYTES: Final = 64_000_000
-"""The maximum size of the requests in a saved or incrementally written file.
+"""The maximum total size of the requests in a recording file, whether it is saved all at once or written incrementally.
 
-Requests have a separate limit so that they never displace events.
+Requests have their own limit so that they never cause events to be evicted.
 """
 FRAME_BYTES_MAX: Final = 256 << 20
-"""The maximum size of a recorded request or response. Bytes that were not captured count too, because they are filled in when the message
-is read.
+"""The maximum size of a recorded request or response. This includes any bytes that were not captured, because the message is padded to its
+original size when it is read.
 """
 
 Entry = tuple[int, int, RowChunk]
@@ -39,14 +39,14 @@ class StoredRequests(NamedTuple):
 
     chunks: Sequence[RowChunk]
     topic_names: Mapping[uuid.UUID, str]
-    left_out: int  # omitted rows; negative if this block adds previously omitted rows
+    left_out: int  # The number of rows that were omitted. Negative if this block supplies rows that were omitted earlier
 
 
 def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entry], list[Entry]]:
     """Select the chunks of captured requests that fit a byte budget. Return (selected, omitted).
 
-    The capture has one queue per client and request kind. The budget is allocated to the smallest queues first, so a busy client displaces
-    only its own oldest requests.
+    The capture buffer has one queue per client and request kind. The smallest queues are served first, so a busy client loses its own
+    oldest requests without crowding out other clients.
     """
     sizes: Counter[int] = Counter()
     for _, queue, chunk in entries:
@@ -103,7 +103,7 @@ def stored_in(block: Block) -> StoredRequests:
 
 
 def read_requests(blocks: Iterable[Block]) -> RingUpdate:
-    """Read a recording's requests in the format of a capture buffer update. Chunks that fail validation are skipped."""
+    """Read a recording's requests and return them in the same format as an update from the capture buffer. Invalid chunks are skipped."""
     chunks: list[RowChunk] = []
     topic_names: dict[uuid.UUID, str] = {}
     left_out = 0

@@ -18,7 +18,7 @@ _STATE_EVENTS: Final = frozenset(
         *(ContactMade, ContactLost, StarvationBegan, StarvationEnded, EnsembleLeaderElected),
     }
 )
-"""These events describe state that no gauge tracks, such as a node being down. The latest event for each event class and node is kept."""
+"""Events that carry state not tracked by any gauge, such as a node being down. For each node, the latest event of each class is kept."""
 
 
 class FoldedState:

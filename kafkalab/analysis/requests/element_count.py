@@ -1,7 +1,7 @@
 """Counts the array elements of a message before it is decoded.
 
-Bytes that were not captured are filled in before decoding. In a corrupt recording, these filler bytes could be read as an array of millions
-of empty elements.
+Bytes that were not captured are replaced with padding before decoding. In a corrupt recording, the padding could be read as an array of
+millions of empty elements.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ class Fetches:
     def __init__(self, topics: Collection[str]) -> None:
         self._topics = topics
         self.positioned: set[TopicPartition] = set()
-        """The partitions for which a consumer has already chosen its start offset and will therefore receive any new records."""
+        """The partitions in which a consumer has established its start offset, so it will receive any records produced from now on."""
         self.delivered: defaultdict[TopicPartition, set[int]] = defaultdict(set)
 
     def take(self, row: Row) -> None:
@@ -39,6 +39,7 @@ class Fetches:
             if details.acquired is not None:
                 self.delivered[partition].update(*details.acquired)
             elif details.batches:
-                # If the last batches of the response were not captured, assume that they reach the high watermark.
+                # If the last batches in the response were not captured, assume that the response included everything up to the high
+                # watermark.
                 end = details.offset if details.is_cut else details.batches[-1].header.last_offset + 1
                 self.delivered[partition].update(range(max(details.asked_offset, details.batches[0].header.base_offset), end))

@@ -23,7 +23,7 @@ def record_of(row: Row, chosen: FieldNode | None = None) -> tuple[str, int, int]
 
     This is the first record that was produced or fetched, or the last record that was committed.
 
-    :param chosen: a selected field of the request or response, which can pick a different record.
+    :param chosen: the selected field in the request or response. If the field belongs to a record, that record is used instead.
     """
     for facts in partitions_of(row) if row.api_key in _RECORD_APIS else ():
         if chosen is not None and chosen.record is not None:
@@ -46,7 +46,8 @@ def record_of(row: Row, chosen: FieldNode | None = None) -> tuple[str, int, int]
 def follow(rows: Sequence[Row], row: Row) -> list[Row]:
     """Return the captured requests that are related to ``row``, or an empty list if there are none.
 
-    Requests for the same record are preferred, then requests in the same transaction, and then requests in the same rebalance.
+    Look for requests that involve the same record first. Fall back to requests in the same transaction, and then to requests in the same
+    rebalance.
     """
     if (record := record_of(row)) is not None:
         return follow_record(rows, *record)
@@ -56,15 +57,15 @@ def follow(rows: Sequence[Row], row: Row) -> list[Row]:
 def follow_record(rows: Sequence[Row], topic: str, partition: int, offset: int) -> list[Row]:
     """Return the requests related to a record.
 
-    The result contains every attempt to produce the record's batch and every fetch that returned the record. For each group, it contains
-    the commits up to the first one past the record's offset. A follower's next fetch is also included, because it tells the leader that the
-    record has been replicated.
+    The result contains every attempt to produce the record's batch and every fetch that returned the record. It also contains each group's
+    commits, ending with the first commit that covers the record. Each follower's next fetch is included too, because it tells the leader
+    that the record has been replicated.
     """
     found: set[Row] = set()
     reports: set[Row] = set()
     attempts: dict[int, list[Row]] = {}
     checksums: set[int] = set()
-    undecided: dict[tuple[int, int], Row] = {}  # connection -> last fetch, if it may contain the record
+    undecided: dict[tuple[int, int], Row] = {}  # The last fetch on each connection, if it may have returned the record
     committed: set[tuple[str, ...]] = set()
     for row, facts in _partition_rows(rows, topic, partition):
         if row.api_key == ApiKey.PRODUCE:
@@ -100,7 +101,9 @@ def follow_record(rows: Sequence[Row], topic: str, partition: int, offset: int) 
 
 
 def follow_rebalance(rows: Sequence[Row], row: Row) -> list[Row]:
-    """Return the requests of the rebalance that was in progress when ``row`` arrived, falling back to the group's previous rebalance."""
+    """Return the requests involved in the rebalance that was in progress when ``row`` arrived. If there was none, use the group's previous
+    rebalance.
+    """
     if not row.groups:
         return []
     steps = [other for other in rows if other.api_key in REBALANCE_APIS and other.groups == row.groups[:1] and not other.is_idle]
@@ -114,7 +117,9 @@ def follow_rebalance(rows: Sequence[Row], row: Row) -> list[Row]:
 
 
 def follow_transaction(rows: Sequence[Row], row: Row) -> list[Row]:
-    """Return the requests of the transaction that ``row`` belongs to. Marker writes are included if inter-node requests are captured."""
+    """Return the requests in the same transaction as ``row``. Requests that write transaction markers are included if inter-node requests
+    are captured.
+    """
     if not row.transactional_id:
         return []
     steps = [other for other in rows if other.transactional_id == row.transactional_id]

@@ -61,7 +61,7 @@ class RequestHistory:
     def kept(self, rows: Iterable[Row]) -> list[Row]:
         """Return the given completed requests, except for any that the capture buffer has evicted."""
         floor_of, names = self._floors.get, self._topic_names
-        # Clearing the capture replaces the topic name table, so a row that refers to another table was captured before the clear.
+        # Clearing the capture creates a new topic name table. A row that still refers to an old table must have been captured before then.
         return [row for row in rows if (origin := row.origin).sequence > floor_of(origin.queue, 0) and origin.topic_names is names]
 
     def update(self, update: RingUpdate) -> HistoryChange:

@@ -69,7 +69,7 @@ class PartitionFacts:
     batches: list[KeptBatch] = field(default_factory=list)
     """The produced or fetched batches."""
     is_cut: bool = False
-    """Whether there are more batches whose headers were not captured."""
+    """Whether the capture was truncated, so that the headers of the remaining batches are missing."""
     acquired: list[range] | None = None
     """The offsets that a share consumer acquired. The fetched batches may also contain other records."""
 
@@ -92,7 +92,7 @@ class PartitionFacts:
 def batches_in(record_set: bytes) -> tuple[list[KeptBatch], bool]:
     """Return the batches whose headers were captured, and whether additional batches were lost to truncation.
 
-    An incomplete last batch is ignored, as Kafka clients do.
+    An incomplete final batch is ignored, which matches the behavior of Kafka clients.
     """
     batches: list[KeptBatch] = []
     at = 0

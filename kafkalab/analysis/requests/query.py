@@ -1,7 +1,7 @@
 """Filters captured requests with expressions such as ``topic:payments !Fetch latency>100 acks=0``.
 
-All terms must match. ``!`` negates a term, a comma separates alternatives, and ``*`` matches any text. Multiple API names are treated as
-alternatives, and so are multiple terms with the same key.
+All terms must match. ``!`` negates a term, a comma separates alternatives, and ``*`` matches any text. As an exception, multiple API names
+are combined with OR, as are terms with the same key.
 
 Terms that require decoding are evaluated last. Decoding is needed to test message fields, records, and errors other than a response's first
 error.
@@ -78,7 +78,7 @@ class InvalidRequestFilter(ValueError):
 
 class _Term(NamedTuple):
     test: Test
-    key: str = ""  # terms with the same key are alternatives
+    key: str = ""  # terms with the same key are combined with OR
     decodes: bool = False
 
 

@@ -10,7 +10,7 @@ from kafkalab.engine.telemetry.ring import Delivery
 
 ROWS_SEARCHED_MAX: Final = 100
 """The number of subsequent requests to search for a retry. A retry normally follows within a few requests, and the limit avoids decoding
-the rest of a bulk load.
+every remaining request from a busy producer.
 """
 BATCHES_MAX: Final = 1_000
 
@@ -22,7 +22,8 @@ class RetryFinder:
     """
 
     def __init__(self) -> None:
-        self._offsets: dict[tuple[object, ...], int] = {}  # keyed by node, application, client id, partition and batch
+        # The offset of each batch whose response was lost, keyed by node, application, client id, partition and batch.
+        self._offsets: dict[tuple[object, ...], int] = {}
         self._rows_left: dict[tuple[int, str, str], int] = {}
 
     def read(self, row: Row) -> None:

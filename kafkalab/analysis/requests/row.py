@@ -150,7 +150,7 @@ class Row:
 
     @property
     def role(self) -> ApiRole | None:
-        """The role of the API; None for a connection row or a ZooKeeper request."""
+        """The category that the API belongs to, or None for a connection event or a ZooKeeper request."""
         spec = API_SPECS.get(self.api_key)
         return None if spec is None else spec.role
 
@@ -192,7 +192,7 @@ class Row:
 
     @property
     def sender(self) -> Sender:
-        """A key that distinguishes the client from clients in other processes that use the same client id."""
+        """A key that identifies the client, even if other processes use the same client id."""
         return self.application, self.instance, self.client_id
 
     @property
@@ -327,7 +327,7 @@ class Row:
         return KeptFrame(self._response, self._rare.response_gaps).size
 
     def while_waiting(self, at_ms: float) -> Row:
-        """Return a copy of this request as it was at an earlier wall-clock time, when it had no response yet."""
+        """Return a copy of this request as it appeared at an earlier wall-clock time, while it was still waiting for a response."""
         row, now_ms = copy.copy(self), at_ms - self.origin.connection.wall_offset_ms
         delivery = Delivery.QUEUED if now_ms < self._began_ms else Delivery.WAITING
         row.origin = self.origin._replace(delivery=delivery, cause=ClosingCause.NONE)
@@ -336,7 +336,9 @@ class Row:
         return row
 
     def request_prefix(self, end: int) -> bytes:
-        """Return the request bytes from the client id up to frame position ``end``, or empty bytes if they were not fully captured."""
+        """Return the raw request bytes, starting at the client id field and ending at position ``end`` in the frame. Return empty bytes if
+        that range was not fully captured.
+        """
         gaps = self._rare.request_gaps
         return b"" if gaps and gaps[0][0] < end else self._request[_CLIENT_ID_AT : end - SIZE_BYTES]
 
@@ -400,7 +402,8 @@ class Row:
                 body_at = codec.read_request_header(whole, SIZE_BYTES).body_at
             if (is_response or is_served) and not (frame.gaps and frame.gaps[0][0] <= body_at):
                 if frame.size > FRAME_BYTES_MAX:
-                    # Use the captured size as the limit for the element count, because at least one byte of each array element is captured.
+                    # A valid message cannot have more array elements than captured bytes, because at least one byte of each element is
+                    # captured.
                     layout = layout_of(self.api_key, version, is_response=is_response)
                     check_element_count(layout, whole, body_at, min(len(frame.kept), FRAME_BYTES_MAX))
                 decoded = (codec.decode_response if is_response else codec.decode_request)(self.api_key, version, whole, body_at)

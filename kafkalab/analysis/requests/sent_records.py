@@ -1,4 +1,6 @@
-"""Finds a ledger entry's records in the captured requests. For lost records, the capture holds the only remaining copy."""
+"""Searches the captured requests for the records that a ledger entry refers to. If the records were lost, the capture holds the only
+remaining copy.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +25,7 @@ class SentRecord(NamedTuple):
 
 
 class ProduceMark(NamedTuple):
-    """The details by which the ledger identifies a Produce request."""
+    """The fields that the ledger uses to identify a Produce request."""
 
     at_ms: float
     node_id: int
@@ -33,13 +35,13 @@ class ProduceMark(NamedTuple):
     offset: int
     """The offset of one of the request's records; -1 if unknown."""
     application: str = ""
-    """An empty name matches every application."""
+    """The application name, or an empty string to match any application."""
 
 
 def request_of(rows: Iterable[Row], mark: ProduceMark) -> list[Row]:
     """Find the captured Produce request that ``mark`` describes.
 
-    Prefer a request that was assigned the mark's offset. Fall back to the failed request that is closest in time.
+    Look for a request that wrote a record at ``mark.offset``. If there is none, use the failed request that is closest in time.
     """
     found: list[tuple[bool, float, Row]] = []
     for row, facts in _writes(rows, mark.node_id, mark.application, mark.client_id, (mark.topic, mark.partition), mark.at_ms, mark.at_ms):
@@ -50,9 +52,9 @@ def request_of(rows: Iterable[Row], mark: ProduceMark) -> list[Row]:
 
 
 def appends_of(rows: Iterable[Row], entry: LedgerEntry) -> Iterator[tuple[Row, PartitionFacts]]:
-    """Yield the Produce requests whose response offsets overlap a ledger entry's offsets.
+    """Yield the Produce requests that wrote to a ledger entry's offset range, according to their responses.
 
-    Requests to other leaders are ignored, because those leaders reuse the offsets for different records.
+    Requests sent to other leaders are ignored, because a different leader may have assigned the same offsets to different records.
     """
     span = entry.step.at_ms, max(entry.last_ms, entry.step.at_ms)
     for row, facts in _writes(rows, entry.step.node_id, entry.step.application, entry.client_id, (entry.topic, entry.partition), *span):

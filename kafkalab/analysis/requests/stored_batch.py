@@ -30,7 +30,7 @@ HEADERS_SHOWN_MAX: Final = 100
 
 
 class ByteRun(NamedTuple):
-    """A contiguous block of bytes. The byte ranges of a batch's fields refer to such blocks."""
+    """A contiguous block of bytes that a batch's fields point into."""
 
     title: str
     data: bytes

@@ -20,7 +20,7 @@ class Write(NamedTuple):
     application: str
     node_id: int
     partition: int
-    offsets: range  # empty if no response reported an offset
+    offsets: range  # The offsets assigned to the batch, or an empty range if no response reported them
     record_count: int
     checksum: int
     contents: Mapping[int, Content]  # keyed by position in the batch; empty if the records were not captured
@@ -34,7 +34,7 @@ class Write(NamedTuple):
 
 
 class Read(NamedTuple):
-    """The records of one partition in a fetch response."""
+    """The records that a fetch response returned for one partition."""
 
     at_ms: float
     application: str
@@ -71,13 +71,13 @@ class Transfers(NamedTuple):
     def of_record(self, partition: int, offset: int) -> Transfers:
         """Return the history of one record.
 
-        This includes all attempts to produce the record, its first delivery on each connection, and each group's first commit past its
-        offset.
+        This includes every attempt to produce the record, the first time it was delivered on each connection, and the first commit from
+        each group that covers it.
         """
         writes = [write for write in self.writes if write.partition == partition and not write.is_pending]
         reads = [read for read in self.reads if read.partition == partition and offset in read.offsets]
-        # The offset of a write with acks=0 is unknown, so match the write by the checksum of the fetched batch. If a truncation caused the
-        # offset to be reused, take the newest write.
+        # A write with acks=0 has no known offset, so find it by comparing its checksum with the fetched batch. If the offset was reused
+        # after a truncation, use the newest write.
         seen = [(write.at_ms, write.checksum) for write in writes if offset in write.offsets]
         seen = seen or [(read.at_ms, checksum) for read in reads for offsets, checksum in read.checksums if offset in offsets]
         checksum = max(seen)[1] if seen else None

@@ -97,7 +97,7 @@ def asked(row: Row, say: Voice) -> str:
 
 
 def answered(row: Row, say: Voice) -> str:
-    """Summarize the response, such as ``offset 5825``, followed by the reason if it was not delivered."""
+    """Summarize the response, for example ``offset 5825``. If the response was not delivered, append the reason."""
     if row.kind == "opened":
         return f"{row.connection.listener}, {row.connection.principal}"
     if row.kind == "closed":
@@ -155,7 +155,7 @@ def time_spent(row: Row, say: Voice) -> list[tuple[str, float]]:
 
 
 def tone_of(row: Row) -> Tone:
-    """Return the severity with which a captured request or connection event is displayed."""
+    """Return the display severity for a captured request or connection event."""
     if row.kind != "request":
         return "warning" if row.cause in (ClosingCause.RULE, ClosingCause.REFUSED, ClosingCause.KILLED, ClosingCause.CRASHED) else "quiet"
     if row.error_code and not is_routine_error(row.api, row.error):

@@ -35,7 +35,9 @@ class ChainStep:
     event: Event | None = None
     is_missing: bool = False
     reason: str = ""
-    """The most important detail to show after this step's headline. The one-line form of a causal chain includes no other details."""
+    """The most important detail about this step, shown after its headline. It is the only detail included when the causal chain is
+    formatted as one line.
+    """
     request: ProduceMark | None = None
 
     def __str__(self) -> str:

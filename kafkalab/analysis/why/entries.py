@@ -42,7 +42,7 @@ def offsets_words(entry: LedgerEntry, say: Voice) -> str:
 
 
 def _client_name(step: LedgerStep) -> str:
-    """Return the client id if the user chose it, and the application's name otherwise."""
+    """Return the client id if it was set explicitly, or the application name otherwise."""
     return step.application if step.application and is_default_client_id(step.client_id) else step.client_id
 
 
@@ -94,8 +94,8 @@ class _EntryChainBuilder:
             span = old.at_ms, self._last_ms
             faults = [*link_faults(history, old.node_id, [new.node_id], *span), *absences(history, new.node_id, *span)]
             tracer.trace(*faults)
-            # The first lost records may have been written just before the fault that stopped their replication. Move the write's timestamp
-            # forward so that the fault is still shown first.
+            # Some of the lost records may have been written just before the fault that prevented them from being replicated. Give the write
+            # a later timestamp so that the fault is still listed first.
             old = old._replace(at_ms=max(old.at_ms, min((fault.at_ms for fault in faults), default=old.at_ms)))
         headline = say.trn(
             "{node} acknowledged {n} record from {client} with acks={acks}",
@@ -193,7 +193,7 @@ class _EntryChainBuilder:
         self._add_entry_step(headline, step=self._last_step(), reason=reason, request=self._request(entry.step))
 
     def _trace_failure(self, attempt: LedgerStep) -> None:
-        """Extend the causal chain with steps that explain what happened to a produce attempt's response."""
+        """Add steps to the causal chain that explain why a produce attempt did not get a successful response."""
         tracer, history, say, entry = self._tracer, self._history, self._say, self._entry
         failed_ms = max(entry.failed_ms, attempt.at_ms)
         span = attempt.at_ms, failed_ms
@@ -203,8 +203,8 @@ class _EntryChainBuilder:
             is_same_client = (hit.application, hit.client_id) == (entry.application, entry.client_id)
             return fits and is_same_client and (hit.api, hit.node_id) == ("Produce", attempt.node_id)
 
-        # Widen the search window, because the ledger and the fault rule take separate timestamps for a request. A rule always fires before
-        # the failure. If it affects the response, it fires after the append.
+        # Widen the search window, because the ledger and the fault rule timestamp a request independently. Then adjust the rule's timestamp
+        # so that it sorts before the failure and, if the rule affects the response, after the append.
         hits = history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms + ONE_COMMIT_MS, is_cause)
         causes: list[ev.Event] = [
             replace(hit, at_ms=span[0] if hit.applied.effect in (Effect.DROP_RESPONSE, Effect.ERROR) else min(hit.at_ms, failed_ms))
@@ -280,10 +280,11 @@ class _EntryChainBuilder:
         self._add_entry_step(headline, step=self._last_step(), reason=text)
 
     def _truncating_election(self) -> ev.PartitionChanged | None:
-        """Find the leader election that caused records already read by the group to be truncated.
+        """Find the leader election that truncated records the group had already read.
 
-        Use the first election after the group's last fetch, preferring unclean elections. The election can be later than the ledger entry's
-        ``step`` if ``step`` is a commit whose offset is now beyond the log end.
+        Use the first unclean election after the group's last fetch, or the first clean election if there was none. The election may be more
+        recent than the ledger entry's ``step``. This happens if ``step`` is a commit and the log was later truncated below the committed
+        offset.
         """
         entry = self._entry
         elections = [

@@ -29,8 +29,8 @@ _SETTINGS: Final = {
 
 
 def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
-    """Extend the causal chain with the causes of an error's most recent occurrence on a broker. Add nothing if the request itself explains
-    the error.
+    """Add steps to the causal chain that explain why a broker last returned this error. Nothing is added if the request itself was at
+    fault.
     """
     numbers, history, at_ms, error = dict(given.numbers), tracer.history, given.last_ms, given.error
 
@@ -80,7 +80,9 @@ def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
 
 
 def trace_removal(tracer: Tracer, topic: str, partition: int, offset: int, until_ms: float) -> bool:
-    """Add the deletion or truncation that removed an offset from a partition's log. Return whether such an event was recorded."""
+    """Find the deletion or truncation that removed an offset from a partition's log, and add it to the causal chain. Return whether one was
+    found.
+    """
     history, place = tracer.history, (topic, partition)
     deleted = history.find(
         ev.SegmentsDeleted, -inf, until_ms, lambda event: (event.topic, event.partition) == place and event.log_start_offset > offset

@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 
 CLIENTS: Final = -1
-"""The pseudo node id that represents all clients as one end of a network link."""
+"""A pseudo node id that stands for all clients when used as the source or target of a network link."""
 _ENDED_BY: Final[dict[type[ev.Event], tuple[type[ev.Event], ...]]] = {
     ev.NodeKilled: (ev.NodeStarted,),
     ev.NodeCrashed: (ev.NodeStarted,),
@@ -39,7 +39,7 @@ def link_faults(
 ) -> list[ev.LinkCut | ev.LinkImpaired]:
     """Return the link faults between a node and its peers during a time range. If ``peers`` is None, all other nodes are considered.
 
-    If a link is cut, the node's other cut links are included, because together they may isolate the node.
+    If the link to a peer is cut, also return any other links from the node that are cut, because together they may isolate the node.
     """
 
     def lasts(fault: ev.LinkCut | ev.LinkImpaired) -> bool:
@@ -62,7 +62,9 @@ def link_faults(
 
 
 def obstacles(history: EventHistory, node_id: int, peers: Collection[int] | None, since_ms: float, until_ms: float) -> list[ev.Event]:
-    """The faults that kept a node from reaching its peers during a time range. Machine overload counts only if there is no other cause."""
+    """Return the faults that prevented a node from reaching its peers during a time range. An overloaded host machine is reported only if
+    no other cause is found.
+    """
     found = [*absences(history, node_id, since_ms, until_ms), *link_faults(history, node_id, peers, since_ms, until_ms)]
     began = None if found else history.latest(StarvationBegan, until_ms)
     return found if began is None or history.find(StarvationEnded, began.at_ms, since_ms) else [began]

@@ -16,7 +16,7 @@ E = TypeVar("E", bound=Event)
 
 
 class EventHistory:
-    """Stores recent events, with a separate limit for each event class. Frequent events cannot evict rare events, such as a node being
+    """Stores recent events. Each event class has its own size limit, so frequent events cannot push out rare ones, such as a node being
     killed.
 
     Threads may add events while another thread reads, because every deque and dict operation used here is atomic.

@@ -50,7 +50,9 @@ class Tracer:
         """
 
     def chain(self) -> Chain:
-        """Return the causal chain built so far. If several network link cuts together isolate a node, they are shown as one step."""
+        """Return the causal chain built so far. If a node was isolated by cutting several network links, those cuts are combined into one
+        step.
+        """
         ordered = [step for _, step in sorted(self._steps, key=lambda placed: placed[0])]
         steps: list[ChainStep] = []
         for _, alike in groupby(ordered, _command_of):
@@ -78,7 +80,7 @@ class Tracer:
                 self._add_event(event)
 
     def trace(self, *events: ev.Event | None) -> bool:
-        """Add events and their causes to the causal chain. Return whether any events were given."""
+        """Add events and their causes to the causal chain. Return False if there were no events to add."""
         for event in events:
             if event is not None and id(event) not in self._seen:
                 self._seen.add(id(event))
@@ -111,7 +113,7 @@ class Tracer:
             case ev.BrokerFenced() if event.silent_ms:
                 self.silence(event.broker_id, [event.node_id], event.at_ms - event.silent_ms, event.at_ms)
             case ev.BrokerFenced():
-                # If the broker registered again at the moment it was fenced, the cause is a restart before its old session expired.
+                # If the broker re-registered at the same moment that it was fenced, it must have restarted before its old session expired.
                 started = history.latest(ev.NodeStarted, event.at_ms, lambda start: start.node_id == event.broker_id)
                 registered = history.find(ev.BrokerRegistered, event.at_ms, event.at_ms, lambda other: other.broker_id == event.broker_id)
                 self.trace(started if registered else None)
@@ -137,8 +139,8 @@ class Tracer:
     # --- nodes and rules ---------------------------------------------------------------------------
 
     def silence(self, node_id: int, peers: Collection[int] | None, since_ms: float, until_ms: float) -> None:
-        """Extend the causal chain with the reasons why a node's peers lost contact with it during a time range. If ``peers`` is None, all
-        other nodes count as peers.
+        """Add steps to the causal chain that explain why a node was unreachable from its peers during a time range. If ``peers`` is None,
+        all other nodes are considered.
         """
         if not self.trace(*obstacles(self.history, node_id, peers, since_ms, until_ms)):
             self.missing(
@@ -155,8 +157,8 @@ class Tracer:
         since_ms = -inf if former is None else former.at_ms
         changes = history.find(ev.RaftStateChanged, since_ms, event.at_ms)
         own = [change for change in changes if change.node_id == event.node_id]
-        # Use the time at which the winner last left the follower or leader state as the start of the election. Omit later failed rounds to
-        # keep the explanation short.
+        # Treat the election as having started when the winner last left the follower or leader state. Any failed voting rounds after that
+        # are omitted to keep the explanation short.
         stood = next((change for change in reversed(own) if change.old_state in ("follower", "leader")), own[0] if own else None)
         if former is not None:
             resigned = next((change for change in changes if (change.node_id, change.new_state) == (former.node_id, "resigned")), None)
@@ -184,7 +186,7 @@ class Tracer:
         return {started.node_id for started in self.history.find(ev.NodeStarted, where=lambda event: event.role == ZOOKEEPER)} or None
 
     def _last_session(self, fenced: ev.BrokerFenced) -> zk.ZkSessionEnded | None:
-        """Return the event that ended the ZooKeeper session in which a broker was last online."""
+        """Return the event that ended a broker's ZooKeeper session after the broker last came online."""
         history, broker_id = self.history, fenced.broker_id
         back = history.latest(ev.BrokerUnfenced, fenced.at_ms - 1, lambda event: event.broker_id == broker_id)
         since_ms = -inf if back is None else back.at_ms
@@ -256,7 +258,7 @@ class Tracer:
         for broker_id in sorted({*event.old_isr} - {*event.new_isr} | replaced):
             near = history.find(ev.BrokerFenced, at_ms - ONE_COMMIT_MS, at_ms + ONE_COMMIT_MS)
             if not self.trace(*(other for other in near if (other.broker_id, other.node_id) == (broker_id, event.node_id))):
-                # The event already states its cause (a shutdown, a reassignment or follower lag), so no missing-cause note is needed.
+                # The event already states its cause (a shutdown, a reassignment or follower lag), so do not report the cause as unknown.
                 self.trace(*obstacles(history, broker_id, [event.old_leader], at_ms, at_ms))
         if not is_election or event.new_leader < 0:
             return
@@ -312,8 +314,8 @@ class Tracer:
             first.at_ms,
             lambda event: (event.topic, event.old_leader, event.new_leader) == (OFFSETS_TOPIC, before.node_id, first.node_id),
         )
-        # The events do not identify the __consumer_offsets partition that holds the group, so report a cause only if all candidate
-        # partitions changed leaders for the same reason.
+        # The events do not say which __consumer_offsets partition stores the group. Report a cause only if all candidate partitions changed
+        # leaders for the same reason.
         if len({move.cause for move in moves}) == 1:
             self._partition_changed(moves[0])
         if before.node_id != first.node_id:

@@ -9,8 +9,8 @@ from kafkalab.analysis.why.history import EventHistory
 from kafkalab.engine.telemetry.zookeeper import ControllerElectionStepped, ZkSessionEnded
 
 _RACE_MS: Final = 1_000.0
-"""The time window of one controller election. A broker that tries to become controller after this window is assumed to have just started,
-and does not count as a candidate.
+"""The maximum duration of a controller election. A broker that tries to become controller any later is assumed to have just started up, and
+is not counted as a candidate.
 """
 
 
@@ -20,7 +20,7 @@ class Succession(NamedTuple):
     A step is None if it has not happened yet or was not needed. For example, no session ends if a client deletes ``/controller`` directly.
     """
 
-    former: ControllerElectionStepped | None  # the previous controller's election win
+    former: ControllerElectionStepped | None  # The event in which the previous controller was elected
     ended: ZkSessionEnded | None
     vacant: ControllerElectionStepped | None
     won: ControllerElectionStepped | None
@@ -30,7 +30,7 @@ class Succession(NamedTuple):
 
 
 def succession(history: EventHistory, former_epoch: int) -> Succession:
-    """Return the steps of the failover from the controller of ``former_epoch`` to the next controller."""
+    """Return the steps in the controller failover that ended ``former_epoch``."""
     steps = history.find(ControllerElectionStepped)
     wins = [step for step in steps if step.step == "won"]
     former = next((win for win in reversed(wins) if win.controller_epoch <= former_epoch), None)
@@ -39,8 +39,8 @@ def succession(history: EventHistory, former_epoch: int) -> Succession:
     until_ms = inf if later is None else later.at_ms
     vacant = next((step for step in steps if step.step == "vacant" and since_ms < step.at_ms <= won_ms), None)
     of_winner = {event.step: event for event in steps if won is not None and event.controller_epoch == won.controller_epoch}
-    # Do not require the session end to precede the watch. Each server timestamps a commit independently, so a watch may fire before the
-    # leader reports the end of the session.
+    # Allow the watch event to have an earlier timestamp than the end of the session. Each ZooKeeper server timestamps a commit
+    # independently, so a watch may fire before the leader reports that the session has ended.
     ends = history.find(ZkSessionEnded, since_ms, until_ms, lambda event: "/controller" in event.ephemerals)
     ended = next((end for end in ends if won is None or end.broker_id != won.node_id or end.at_ms <= won_ms), None)
     raced_ms = won_ms if vacant is None else vacant.at_ms

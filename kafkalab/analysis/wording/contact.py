@@ -1,4 +1,4 @@
-"""Messages about connectivity to an external cluster that is monitored through a client."""
+"""Messages about the client connection that KafkaLab uses to monitor an external cluster."""
 
 from __future__ import annotations
 

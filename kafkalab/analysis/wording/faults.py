@@ -19,7 +19,7 @@ def _link_cut(event: ev.LinkCut, say: Voice) -> Words:
 
 
 def cut_off(event: ev.LinkCut, targets: Sequence[int], say: Voice) -> str:
-    """Return a single headline for all network links that were cut from the same source."""
+    """Return one headline that covers several cut network links with the same source."""
     text = say.tr("{source} is isolated from {others}") if event.both_ways else say.tr("traffic from {source} to {others} is blocked")
     return text.format(source=say.parties([event.source]), others=say.parties(targets))
 

@@ -33,7 +33,9 @@ def generation(event: ev.GroupStateChanged, say: Voice, span: str = "") -> str:
 
 
 def _stepped(event: RebalanceStepped, say: Voice) -> Words:
-    """Describe a rebalance step. The text is not translated, because the UI draws these steps instead of listing them in the timeline."""
+    """Describe a rebalance step. The text is not translated, because the UI shows these steps graphically instead of listing them in the
+    timeline.
+    """
     if event.removal:
         gone = say.names([step.member_id for step in event.members if step.phase == "gone"])
         return Words(f"member {gone} removed from group {event.group_id}", event.removal)

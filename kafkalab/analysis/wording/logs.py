@@ -1,4 +1,4 @@
-"""Messages for events that affect the log files of replicas."""
+"""Messages for events that affect a replica's log files."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def _damage_detail(event: ev.LogRecovered, say: Voice) -> str:
 
 
 def cut(cut_bytes: int, say: Voice) -> str:
-    """Describe how much data a log recovery removed."""
+    """Describe how much data was removed during log recovery."""
     return say.tr("{size} of incomplete records removed").format(size=say.size(cut_bytes)) if cut_bytes else say.tr("no incomplete records")
 
 

@@ -33,7 +33,7 @@ STATE_TEXTS: Final = {
 
 
 def step_words(step: MigrationStep, node_ids: tuple[int, ...], say: Voice) -> str:
-    """Describe a migration step as an instruction."""
+    """Describe a migration step in the imperative mood."""
     return say.tr(STEP_TEXTS[step]).format(ids=say.names([str(node_id) for node_id in node_ids]))
 
 

@@ -31,8 +31,9 @@ class Guard:
 
     :param render: builds the response for a rejected request, in the application's error format.
     :param token: the required bearer token, or None to require no authentication.
-    :param public_names: the host names of a server that does not listen on loopback. Such a server also accepts any IP address as
-        ``Host``, because DNS rebinding needs a name. Ports are ignored, so that port forwarding works.
+    :param public_names: the host names to accept if the server listens on a non-loopback address. In that case, any IP address is also
+        accepted in the ``Host`` header, because a DNS rebinding attack requires a host name. Ports are ignored, so that port forwarding
+        works.
     :param passwords: the users who may log in with HTTP basic authentication. If there are no users, no login is required.
     :param allows_private_names: also accept host names that cannot be registered in public DNS, such as ``schema-registry`` and
         ``host.docker.internal``. Containers connect with such names.

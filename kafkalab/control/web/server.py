@@ -76,7 +76,7 @@ class _Server(uvicorn.Server):
                     transport.abort()
                     return
                 connections.add(self.client, transport)
-                # Headers and body are written separately, so Nagle's algorithm would delay each response by 40 ms.
+                # Disable Nagle's algorithm. The headers and body are written separately, so it would delay each response by 40 ms.
                 transport.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
             def connection_lost(self, exc: Exception | None) -> None:

@@ -107,7 +107,9 @@ class Access:
         *,
         message: str | None = None,
     ) -> None:
-        """Deny the unauthorized items in a list field of the request. Items without a name are left to the handler."""
+        """Reject the unauthorized items in one of the request's list fields. Items that have no resource name are passed on to the handler
+        unchecked.
+        """
         refused = [
             item
             for item in getattr(request, field)

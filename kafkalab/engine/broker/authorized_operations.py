@@ -22,7 +22,9 @@ def authorized_operations(ctx: RequestContext, resource_type: ResourceType, name
 
 
 def cluster_operations(ctx: RequestContext) -> int:
-    """The authorized cluster operations, which are revealed only to clients with Describe on the cluster."""
+    """Return the operations that the client may perform on the cluster. They are reported only if the client has Describe permission on the
+    cluster.
+    """
     if ctx.access is not None and not ctx.access.allows(AclOperation.DESCRIBE, ResourceType.CLUSTER):
         return 0
     return authorized_operations(ctx, ResourceType.CLUSTER, CLUSTER_NAME)

@@ -40,7 +40,7 @@ log = logging.getLogger(__name__)
 INSTANCES_KEPT_MAX: Final = 16_384
 """The maximum number of client instances to track. Above this limit, the instance that has been idle the longest is evicted."""
 INSTANCE_KEPT_MS: Final = 60_000
-"""An idle client is evicted after this time or three push intervals, whichever is longer."""
+"""The minimum time before an idle client is evicted. If three push intervals are longer than this, that duration is used instead."""
 ACCEPTED_COMPRESSION: Final = (Codec.ZSTD, Codec.LZ4, Codec.GZIP, Codec.SNAPPY)
 """The accepted compression codecs, in order of preference. A client that supports none of them pushes uncompressed metrics."""
 _KNOWN_COMPRESSION: Final = frozenset(map(int, Codec))
@@ -55,7 +55,7 @@ class _Instance:
     """A client instance with its current subscription."""
 
     client: Mapping[str, str]
-    """The client's properties, keyed by the selector names that a subscription's ``match`` config can use."""
+    """The client properties that a subscription's ``match`` config can test, keyed by selector name."""
     version: int
     metrics: tuple[str, ...]
     interval_ms: int
@@ -82,7 +82,7 @@ class _Instance:
 
 
 class ClientMetricsManager:
-    """Tracks client instances and the metrics subscriptions in the committed metadata."""
+    """Tracks client instances and their metrics subscriptions. The subscriptions are read from the committed metadata."""
 
     def __init__(self, config: BrokerConfig, clock: Clock, rng: Random) -> None:
         self._config = config
@@ -106,7 +106,7 @@ class ClientMetricsManager:
         try:
             self._subscriptions[name] = parse_client_metrics_configs(configs)
         except ApiError as error:
-            # The invalid subscription was accepted by a controller that runs another KafkaLab version or Apache Kafka.
+            # The metadata can contain an invalid subscription if it was written by another KafkaLab version or by Apache Kafka.
             log.warning("ignoring metrics subscription %s: %s", name, error.message)
 
     # --- requests ------------------------------------------------------------------------------

@@ -16,7 +16,9 @@ if TYPE_CHECKING:
 
 
 def sift_resources(access: Access, request: object, resources: Iterable[_Resource], operation: AclOperation) -> None:
-    """Deny the unauthorized config resources in a request. Resources other than topics and groups require permission on the cluster."""
+    """Reject each config resource that the client is not authorized to access. Resources other than topics and groups require permission on
+    the cluster.
+    """
     protected: dict[int, ResourceType] = {ConfigResourceType.TOPIC: ResourceType.TOPIC, ConfigResourceType.GROUP: ResourceType.GROUP}
     refused: dict[ResourceType, list[_Resource]] = {}
     for resource in resources:

@@ -117,7 +117,7 @@ def _check(services: BrokerServices, resource: Any, *, is_incremental: bool) -> 
 def _apply(configs: dict[str, str], change: IncrementalAlterConfigsRequest.Config) -> None:
     """Apply one change to a copy of a broker's configs.
 
-    :raises ApiError: with Kafka's broker-side message, which differs from the controller's.
+    :raises ApiError: if the change is invalid. The message matches Kafka's brokers, which word it differently from Kafka's controllers.
     """
     name, operation = change.name, change.config_operation
     if operation == Operation.DELETE:

@@ -20,11 +20,11 @@ class ConfigResourceType(IntEnum):
 def broker_id_of(name: str, what: str) -> int:
     """Parse a config resource name as a broker id.
 
-    :param what: the label for the id in the error message.
+    :param what: how the error message refers to the id.
     :raises ApiError: INVALID_REQUEST if the name is not a number.
     """
     digits = name[1:] if name[:1] in ("+", "-") else name
-    # Check the length first, because converting a million digits is slow.
+    # Check the length first, because parsing an extremely long number is slow.
     if len(digits) <= 10 and digits.isascii() and digits.isdigit() and -(2**31) <= int(name) < 2**31:
         return int(name)
     raise ApiError(Errors.INVALID_REQUEST, f"{what} must be an integer, but it is: {name}")

@@ -50,9 +50,9 @@ class ConnectionStats:
     reads: Sequence[FetchItem] = ()
     """The partitions in the client's last Fetch request."""
     changelog_reads: tuple[tuple[str, int, int, int], ...] = ()
-    """The changelog reads of a Streams application's restore consumer; see ``ConnectionLevel``."""
+    """The changelog partitions that a Kafka Streams restore consumer is reading; see ``ConnectionLevel``."""
     writes: dict[str, None] = field(default_factory=dict)
-    """The topics that the client has produced to, ordered by first write."""
+    """The topics that the client has produced to, in the order it first wrote to them."""
     pushed: PushedMetrics | None = None
     """The client's most recently pushed metrics."""
     quotas: Callable[[], tuple[AppliedQuota, ...]] = tuple
@@ -93,7 +93,7 @@ class ConnectionInfo:
         self.client_host = client_host
         self.client_port = client_port
         self.identity = UNIDENTIFIED
-        """The client's application. It is determined once, before the first request is handled."""
+        """Identifies the application that the client belongs to. Set once, before the first request is handled."""
         self.principal = ANONYMOUS
         """The client's principal. It cannot change after the client's first regular (non-authentication) request."""
         self.security_protocol = SecurityProtocol.PLAINTEXT
@@ -129,14 +129,14 @@ class ResponseChannel(Protocol):
         """Like :meth:`send_response`, for an encoded response without the size prefix."""
 
     def close(self, reason: str, detail: str) -> None:
-        """Close the connection. ``reason`` names the counter under which the close is recorded."""
+        """Close the connection. Closed connections are counted by ``reason``."""
 
 
 class Permissions(Protocol):
     """The subset of :class:`~kafkalab.engine.broker.access.Access` that handlers use."""
 
     denied_items: tuple[Any, ...]
-    """The items, such as topics, that were removed from the request because they are not authorized."""
+    """The items, such as topics, that were removed from the request because the client is not authorized to access them."""
 
     def allows(self, operation: AclOperation, resource_type: ResourceType, name: str = CLUSTER_NAME, *, audit: bool = True) -> bool: ...
 
@@ -229,7 +229,7 @@ class RequestContext(Generic[BodyT]):
         self.channel.send_response(self, None)
 
     def respond_encoded(self, frame: bytes) -> None:
-        """Send a response that another node has encoded for this version and correlation id."""
+        """Send a response that another node has already encoded with this request's API version and correlation id."""
         self.channel.send_encoded(self, frame)
 
     def close(self, reason: str, detail: str) -> None:

@@ -19,10 +19,10 @@ if TYPE_CHECKING:
 
 RETRY_BACKOFF_MS: Final = 50.0
 LEADER_CHECK_MS: Final = 100.0
-"""While a request is pending, how often to check that its target is still the active controller.
+"""How often to check whether the active controller has changed while a request is in flight.
 
-After two failed checks in a row, the request is resent to the new controller. The second check gives the old controller time to respond
-with NOT_CONTROLLER if it is still alive.
+The request is resent to the new controller only after two consecutive checks show a change. Waiting for the second check gives the old
+controller time to respond with NOT_CONTROLLER if it is still alive.
 """
 FORWARD_TIMEOUT_MS: Final = 30_000.0
 FRAME_SIZE_BYTES: Final = 4
@@ -39,7 +39,7 @@ class LeaderSource(Protocol):
 
 
 class ControllerChannel:
-    """Sends requests to the active controller, with retries until a deadline."""
+    """Sends requests to the active controller, and retries them until their deadline expires."""
 
     def __init__(self, *, clock: Clock, network: Network, raft: LeaderSource) -> None:
         self._clock = clock
@@ -52,8 +52,8 @@ class ControllerChannel:
     ) -> None:
         """Send a request. ``on_response`` is called with None if no controller responds before the deadline.
 
-        Only NOT_CONTROLLER is retried; responses with other errors are passed to the callback. A controller that was replaced before it
-        responded may still have executed the request.
+        Only NOT_CONTROLLER is retried. Responses with other errors are passed to the callback. After a failover, the old controller may
+        have executed the request even though it never responded.
         """
         self._attempt(api_key, body, on_response, self._clock.now_ms() + timeout_ms)
 

@@ -30,7 +30,7 @@ class DynamicConfig:
         try:
             changed = self._config.apply_dynamic(dynamic_default, dynamic)
         except ConfigError as error:
-            # This can happen if the change was validated on a node with different static configs.
+            # The configs can be invalid on this node if they were validated on a node with different static configs.
             log.error("node %d: cannot apply the dynamic configs: %s", self._node_id, error)
         else:
             if changed:

@@ -29,11 +29,11 @@ _REQUEST_FIELDS: Final = {
     "member_epoch": "sent_generation",
     "producer_epoch": "sent_producer_epoch",
 }
-"""The request fields that help explain an error, with the names under which they are reported."""
+"""Maps the request fields that help explain an error to the names used in the error details."""
 
 
 def explain(services: BrokerServices, ctx: RequestContext, found: FoundError) -> tuple[str, Numbers]:
-    """Return the resource that an error refers to, and the values that explain the error."""
+    """Return the resource that an error refers to, along with details about the cause."""
     request = ctx.request
     numbers: Numbers = {name: value for field, name in _REQUEST_FIELDS.items() if isinstance(value := getattr(request, field, None), int)}
     name = found.name or services.image.topic_name(found.topic_id) or ""

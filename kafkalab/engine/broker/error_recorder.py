@@ -21,12 +21,12 @@ log = logging.getLogger(__name__)
 _BY_RULE: Final = translatable("injected by rule {rule}")
 
 Explain = Callable[[RequestContext, FoundError], tuple[str, Mapping[str, Number]]]
-"""Returns the resource that an error refers to, and the values that explain the error."""
+"""A callback that returns the resource that an error refers to, along with details about the cause."""
 
 
 class ErrorRecorder:
-    """Records the errors in the responses of one request router. The optional ``explain`` callback adds details about each
-    error's cause.
+    """Records the errors that a request router returns to clients. The optional ``explain`` callback adds details about each error's
+    cause.
     """
 
     def __init__(self, clock: Clock, sink: TelemetrySink, explain: Explain | None) -> None:
@@ -64,7 +64,7 @@ class ErrorRecorder:
     def _record(self, ctx: RequestContext, found: FoundError) -> None:
         subject, numbers = (found.name, {}) if self._explain is None else self._explain(ctx, found)
         if ctx.rule is not None and ctx.rule.detail == Errors.name_of(found.code):
-            # A fault rule injected this error, so report the rule instead of the broker's state.
+            # A fault rule injected this error, so report the rule as the cause. The broker's state is irrelevant.
             found, numbers = found._replace(message=_BY_RULE.format(rule=ctx.rule.rule_id)), {RULE_NUMBER: ctx.rule.rule_id}
         now_ms = self._clock.wall_ms()
         ctx.connection.stats.trail.add_error(

@@ -1,6 +1,7 @@
-"""Checks which group protocols a broker serves.
+"""Checks which group protocols are enabled on a broker.
 
-``consumer`` and ``streams`` depend on a config and a feature level; ``share`` depends only on a feature level.
+The ``consumer`` and ``streams`` protocols must be enabled by both a config and a feature level. The ``share`` protocol needs only the
+feature level.
 """
 
 from __future__ import annotations
@@ -22,7 +23,9 @@ _FEATURES: Final = {"consumer": "group.version", "streams": "streams.version", "
 
 
 def why_disabled(services: BrokerServices, ctx: RequestContext, protocol: str) -> str:
-    """Explain why a protocol is disabled on this broker and how to enable it; empty if it is enabled."""
+    """Return a message that explains why a protocol is disabled on this broker and how to enable it. Return an empty string if the protocol
+    is enabled.
+    """
     if protocol != "share" and protocol not in services.config.get_list("group.coordinator.rebalance.protocols"):
         text = translatable(
             "The broker's group.coordinator.rebalance.protocols does not include {protocol}. Add it, and restart the broker."

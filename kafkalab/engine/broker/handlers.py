@@ -8,7 +8,7 @@ Each API has a module in :mod:`~kafkalab.engine.broker.apis` named after it, suc
 - ``authorize`` checks the client's permissions: see :mod:`~kafkalab.engine.broker.access`.
 - Variants with the suffix ``_on_controller`` override these functions on controllers.
 
-The versions and listeners of each API, and whether brokers forward it, are in :mod:`~kafkalab.engine.protocol.apis`.
+:mod:`~kafkalab.engine.protocol.apis` defines each API's supported versions, which listeners serve it, and whether brokers forward it.
 """
 
 from __future__ import annotations
@@ -62,7 +62,9 @@ CONTROLLER_HANDLERS: Final = _Handlers(on_controller=True)
 
 
 def handlers_of(services: Services) -> Mapping[ApiKey, tuple[Handler, ErrorResponse]]:
-    """The handlers of a broker or controller, wrapped in their authorization rules if the node has an authorizer."""
+    """Return the request handlers for a broker or controller. If the node has an authorizer, each handler is wrapped with a permission
+    check.
+    """
     on_controller = isinstance(services, ControllerServices)
     handlers = CONTROLLER_HANDLERS if on_controller else BROKER_HANDLERS
     if services.authorizer is None:

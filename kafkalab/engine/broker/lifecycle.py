@@ -97,9 +97,9 @@ class BrokerLifecycle:
         """:param on_running: called once, when the broker is unfenced.
         :param on_failed: called with the reason if the broker gives up.
         :param is_ready: returns whether all of the broker's replicas are open. The broker stays fenced until then.
-        :param zookeeper_level: for a ZooKeeper-mode broker in a migration (KIP-866), the only metadata.version that it supports.
-            Such a broker does not replay the metadata log or report log directories.
-            It never stops trying to register, because a ZooKeeper-mode controller may still be in charge.
+        :param zookeeper_level: the only metadata.version that the broker supports. Set only for a ZooKeeper-mode broker during a migration
+            (KIP-866). Such a broker does not replay the metadata log or report log directories. It retries registration indefinitely,
+            because a ZooKeeper-mode controller may still be active.
         """
         self._node_id = node_id
         self._cluster_id = cluster_id
@@ -118,12 +118,12 @@ class BrokerLifecycle:
         self._features = SUPPORTED_FEATURES if zookeeper_level is None else {METADATA_VERSION_FEATURE: (zookeeper_level, zookeeper_level)}
         self._interval_ms = float(config.get_int("broker.heartbeat.interval.ms"))
         session_ms = config.get_int("broker.session.timeout.ms")
-        # Time out after half the session. If a controller fails, the broker then has time to reach another controller before its session
-        # expires (KAFKA-14392).
+        # Use half the session timeout as the request timeout. If a controller fails, this leaves the broker time to reach another
+        # controller before its session expires (KAFKA-14392).
         self._answer_within_ms = session_ms / 2
         self._timer = Alarm(clock)
         self._silence_timer = Alarm(clock)
-        # One timer per log directory failure, which enforces the deadline for reporting the failure to the controller.
+        # Each log directory failure must be reported to the controller before a deadline. This list holds one timer per failure.
         self._report_timers: list[Timer] = []
         self._told_offline: set[uuid.UUID] = set()
         self._deadline_ms = 0.0
@@ -202,7 +202,7 @@ class BrokerLifecycle:
                 self._fail(text.format(broker_id=self._node_id, error=error.name))
                 return
             if error is Errors.DUPLICATE_BROKER_REGISTRATION:
-                # The session of the broker's previous process must expire first.
+                # The controller still has a session for this broker's previous incarnation. Retry until that session expires.
                 self._log_failure(translatable("this broker's previous registration has not expired yet"))
             else:
                 self._log_failure(
@@ -254,8 +254,8 @@ class BrokerLifecycle:
         if self.state is BrokerState.RECOVERY:
             self._look(image)
         elif self.state is BrokerState.RUNNING and any(_is_in_controlled_shutdown(image, broker_id) for broker_id in delta.changed_brokers):
-            # Send a heartbeat immediately. A broker in controlled shutdown cannot stop until all other brokers have reported this metadata
-            # offset.
+            # Send a heartbeat immediately. A broker in controlled shutdown cannot stop until all other brokers have confirmed that they
+            # have replayed this change.
             self._heartbeat()
 
     def became_ready(self) -> None:

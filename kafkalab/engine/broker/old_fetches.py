@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 FORMAT_1_FROM: Final = 2
 RESPONSE_RECORDS: Final = 20_000
-"""The target number of records in a response, divided among its partitions. Converting more records would delay other clients."""
+"""The target number of records per response, shared among all partitions. Converting more records at a time would delay other clients."""
 SKIPPED_BATCHES_MAX: Final = 1_000
 
 

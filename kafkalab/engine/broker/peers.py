@@ -29,7 +29,7 @@ def release_for(release: KafkaRelease | None, client_id: str) -> KafkaRelease | 
 
 
 def note_peer(ctx: RequestContext) -> None:
-    """Record which broker sent an inter-broker request that has no sender field."""
+    """Use the client id to record which broker sent a request. This is needed for inter-broker APIs that have no field for the sender."""
     match = PEER.fullmatch(ctx.client_id)
     if match is not None:
         ctx.connection.stats.peer_node_id = int(match[1])

@@ -33,7 +33,7 @@ class Router:
     """Routes the requests on a broker's or controller's listeners.
 
     :param forward: forwards requests that only the active controller can handle.
-    :param explain: collects the values that explain errors returned to clients.
+    :param explain: collects details about the cause of each error returned to a client.
     :param release: limits the APIs and versions available to user clients.
     """
 
@@ -52,7 +52,9 @@ class Router:
     ) -> None:
         self.errors: Final = ErrorRecorder(clock, sink, explain)
         self.meter: Callable[[RequestContext, Callable[[RequestContext], None]], None] | None = None
-        """A hook that is installed only while client quotas exist. It receives each request and that request's handler function."""
+        """A hook that measures quota usage. It is called with each request and its handler, and is installed only while client quotas
+        exist.
+        """
         self.intercept: Callable[[RequestContext, Callable[[RequestContext], None]], None] | None = None
         """A hook that is installed only while a fault rule is active. It runs before quota metering, and may delay or drop the request."""
         self._services = services
@@ -75,7 +77,8 @@ class Router:
 
         This method does not call the handler. The connection must first add the context to its response queue, and then call :meth:`run`.
 
-        :param is_forwarded: whether a broker has already accepted the request. That broker may serve versions that Kafka 4.0 removed.
+        :param is_forwarded: whether a broker has already accepted the request and forwarded it. A forwarded request may use an API version
+            that Kafka 4.0 removed.
         """
         try:
             header = codec.read_request_header(frame, offset)

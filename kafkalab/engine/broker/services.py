@@ -102,7 +102,7 @@ class BrokerServices:
     client_metrics: ClientMetricsManager
     authorizer: Authorizer | None = None
     release: KafkaRelease | None = None
-    """The older Kafka release whose API versions are advertised to clients."""
+    """The older Kafka release that the broker emulates. Clients see that release's API versions."""
     partition_lists: PartitionLists = field(default_factory=PartitionLists)
     raft: RaftNode | None = None
     zookeeper: ZooKeeperServices | None = None
@@ -148,7 +148,8 @@ class ControllerServices:
     ) -> None:
         """Queue a request on the controller. The response is sent when the request's records are committed.
 
-        :param plan: computes the records and the response from the committed image when the request is dequeued.
+        :param plan: called when the controller processes the request. It uses the committed metadata image to compute the records to write
+            and the response.
         :param error_response: builds the response if ``plan`` or the controller rejects the whole request.
         :param timeout_ms: how long the request may wait in the queue.
         :param respond: called instead of ``ctx.respond``. Use it when the result is only one part of the response to the client.

@@ -95,7 +95,7 @@ def acknowledge(
 
 
 def _runs(batches: Iterable[Any], *, may_renew: bool) -> list[AcknowledgedRun]:
-    """Convert acknowledgement batches to offset ranges that each have a single acknowledgement type.
+    """Convert acknowledgement batches to offset ranges. All offsets in a range have the same acknowledgement type.
 
     A batch specifies either one type for all its offsets or one type per offset.
     """

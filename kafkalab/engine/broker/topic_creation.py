@@ -92,7 +92,7 @@ class TopicCreation:
 
     def _on_response(self, names: Iterable[str], response: CreateTopicsResponse | None) -> None:
         self._asked.difference_update(names)
-        # A missing response means that there is no active controller. The missing controller is reported elsewhere.
+        # If there is no response, the cluster has no active controller. That problem is reported elsewhere.
         for topic in () if response is None else response.topics:
             self._note(topic.name, Errors.of(topic.error_code), topic.error_message or "")
 

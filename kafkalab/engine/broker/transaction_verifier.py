@@ -1,7 +1,7 @@
 """Verifies with the transaction coordinator that a partition belongs to the producer's transaction (KIP-890).
 
-A leader runs this check before a transaction's first batch in each partition, and before the transaction's first offset commit. Clients
-that use transaction version 2 do not add partitions explicitly. For these clients, the check also adds the partition to the transaction.
+The partition leader runs this check the first time a transaction writes to a partition or commits offsets. Clients that use transaction
+version 2 do not add partitions explicitly, so for them the check also adds the partition to the transaction.
 
 Requests with the same transactional id are handled one at a time to preserve their order. While a request to a coordinator is in flight,
 new checks for that coordinator are collected into a batch.
@@ -50,7 +50,7 @@ class _Request:
         self.pending: dict[PartitionKey, Verification] = {}
         """The partitions awaiting verification by the coordinator."""
         self.fenced: dict[PartitionKey, Errors] = {}
-        """The partitions that have seen a newer producer epoch."""
+        """The partitions on which the producer has been fenced by a newer epoch."""
         self.gives_up_ms: float | None = None
         """The deadline for the producer's previous transaction to complete. After this time, the waiting request is rejected."""
 
@@ -84,7 +84,7 @@ class TransactionVerifier:
         """The coordinators with a request in flight."""
 
     def verify(self, writer: Writer, first_sequences: Mapping[PartitionKey, int], on_done: Callable[[PartitionErrors], None]) -> None:
-        """Verify partitions before a producer's records are appended to them.
+        """Verify that the partitions are part of the producer's transaction before any records are appended to them.
 
         :param first_sequences: the first sequence number for each partition, or -1 for offset commits, which have no sequence numbers.
         :param on_done: called once the request can proceed, possibly before this method returns. It receives the partitions that failed
@@ -147,7 +147,7 @@ class TransactionVerifier:
     def _ask(self, request: _Request) -> None:
         coordinator = self._coordinator_of(request.writer.transactional_id)
         if coordinator is None:
-            # Defer the failure to avoid recursion: the queued requests may fail in the same way.
+            # Report the failure asynchronously. The queued requests may fail in the same way, which would otherwise cause deep recursion.
             self._clock.call_later(0, lambda: self._fail(request, Errors.COORDINATOR_NOT_AVAILABLE))
             return
         self._queues.setdefault(coordinator, []).append(request)
@@ -220,7 +220,7 @@ class TransactionVerifier:
         return now_ms < request.gives_up_ms
 
     def _retry(self, request: _Request) -> None:
-        # Start over, because the previous transaction's marker may have cleared the verification state.
+        # Restart the verification, because writing the previous transaction's marker may have cleared the partition's verification state.
         self._begin(request)
         if request.pending:
             self._ask(request)

@@ -35,7 +35,7 @@ def may_have_connect_secrets(frame: bytes) -> bool:
 def without_connect_secrets(frame: KeptFrame, position: int = 0) -> KeptFrame:
     """Remove Kafka Connect's secrets from a captured Produce request or Fetch response, and mark the removed byte ranges as redacted.
 
-    :param position: the position of the first captured byte in the original frame. Redacted ranges use positions in that frame.
+    :param position: where the captured bytes start in the original frame. Redacted ranges are expressed relative to the original frame.
     """
     if not may_have_connect_secrets(frame.kept):
         return frame

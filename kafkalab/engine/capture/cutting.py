@@ -1,7 +1,7 @@
 """Truncates large record sets in captured messages. The start of each record set is kept, along with the headers of its remaining batches.
 
-Each connection has an allowance of bytes to capture, which refills over time. Light traffic, as in a debugging session, stays within the
-allowance. Once bulk traffic has used up the allowance, only the first batch header of each partition is captured.
+Each connection has a capture budget, measured in bytes, that refills over time. Light traffic, such as a debugging session, stays within
+the budget. Once heavy traffic has exhausted it, only the first batch header is captured for each partition.
 """
 
 from __future__ import annotations
@@ -19,24 +19,25 @@ WHOLE_BYTES_MAX: Final = 2_048
 RECORD_BYTES_MAX: Final = 65_536
 """The maximum number of record bytes to capture from one request or response, divided among its partitions.
 
-This applies while the connection is within its capture rate limit.
+This limit applies as long as the connection has not exhausted its capture budget.
 """
 ALLOWANCE_BYTES_MAX: Final = 4 << 20
 ALLOWANCE_BYTES_PER_MS: Final = 256
 DEBT_BYTES_MAX: Final = 1_000 * ALLOWANCE_BYTES_PER_MS
 """The maximum number of bytes by which a connection can exceed its capture budget.
 
-Each frame is charged at its full size. With this cap, the budget recovers within a second, even after a huge frame.
+The full size of each frame is deducted from the capture budget. Capping the deficit lets the budget recover within a second, even after a
+huge frame.
 """
 HEADER_COST_BYTES: Final = 4_096
-"""The cost of capturing an additional batch header, charged against the connection's allowance of captured bytes. The cost is high because
-the header may have to be read from a file.
+"""The number of bytes deducted from a connection's capture budget for each additional batch header. It is set high because the header may
+have to be read from disk.
 """
 HEADERS_MAX: Final = 256
 
 
 class Cutter:
-    """Truncates the captured frames of one connection."""
+    """Truncates the frames captured on a connection."""
 
     def __init__(self) -> None:
         self.hides_compressed = False
@@ -55,7 +56,7 @@ class Cutter:
         :param chunks: the frame as encoded by the codec. Each record set is either a separate chunk or embedded in a chunk.
         :param record_sets: the non-empty record sets, in frame order.
         :param at: the start position of the frame data in the first chunk.
-        :param position: the position in the original frame that corresponds to ``at``. Omitted ranges use positions in that frame.
+        :param position: the position of ``at`` in the original frame. Omitted ranges are expressed relative to the original frame.
         """
         allowance_bytes = self._allowance_bytes + (now_ms - self._filled_ms) * ALLOWANCE_BYTES_PER_MS
         self._filled_ms, self._headers_left = now_ms, HEADERS_MAX
@@ -102,7 +103,7 @@ class Cutter:
         """Yield the start of a record set and the subsequent batch headers, with their positions."""
         size = len(records)
         head = _read(records, 0, max(share, HEADER_BYTES))
-        # Legacy message sets have no batch headers, so there is nothing more to capture about the omitted records.
+        # Stop here for legacy message sets, which have no batch headers to capture.
         if len(head) == size or is_message_set(head):
             yield 0, head
             return
@@ -131,7 +132,7 @@ def _has_compressed(data: Any) -> bool:
 
 
 def _batch_size(data: Any, at: int) -> int:
-    """The size of the batch at a position; 0 if there is no valid header."""
+    """Return the size of the batch that starts at the given position, or 0 if there is no valid batch header there."""
     length = int.from_bytes(data[at + 8 : at + LENGTH_FIELD_END], signed=True)
     return LENGTH_FIELD_END + length if length >= BATCH_LENGTH_MIN else 0
 

@@ -21,7 +21,8 @@ class FieldNode(NamedTuple):
     name: str
     text: str  # the value formatted for display
     note: str  # an explanation of the value
-    start: int  # position in the original frame; a field in a compressed batch covers the entire compressed payload
+    # The position in the original frame. For a field inside a compressed batch, the byte range is the entire compressed payload.
+    start: int
     end: int
     children: Sequence[FieldNode] = ()
     value: Any = None

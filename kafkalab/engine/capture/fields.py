@@ -1,6 +1,6 @@
 """Represents decoded messages for the Python API and for export.
 
-Fields have Kafka's names. Wherever a message has a topic id, the topic name is added.
+Field names are the same as in Kafka. Wherever a message contains a topic id, the topic name is added as well.
 """
 
 from __future__ import annotations

@@ -7,7 +7,8 @@ from typing import Any, Final, NamedTuple, cast
 
 SIZE_BYTES: Final = 4
 Gap = tuple[int, int, bool]
-"""A byte range that was omitted from a captured frame, as (position in the original frame, length, is redacted).
+"""A byte range that was omitted from a captured frame. The tuple holds its position in the original frame, its length, and whether it was
+redacted.
 
 The flag is True for a secret, and False for data that was dropped to save space.
 """
@@ -34,7 +35,7 @@ class KeptFrame(NamedTuple):
         return len(self.kept) + (sum(length for _, length, _ in self.gaps) if self.gaps else 0)
 
     def whole(self) -> bytes:
-        """The frame at its original length, with ``*`` for secret bytes and zeros for truncated bytes."""
+        """Return the frame padded to its original length. Redacted bytes are replaced with ``*``, and truncated bytes with zeros."""
         if not self.gaps:
             return self.kept
         parts, at, missing = [], 0, 0

@@ -24,7 +24,7 @@ OPENED: Final = -1
 CLOSED: Final = -2
 """Pseudo API keys that mark connection open and close events in the capture."""
 ZOOKEEPER_KEY: Final = 1_000
-"""The pseudo API key of a ZooKeeper request is this value plus its opcode."""
+"""The base value for ZooKeeper pseudo API keys. A request's key is this value plus its opcode."""
 ZOOKEEPER_EVENT: Final = ZOOKEEPER_KEY
 """The pseudo API key for watch notifications, which the server sends without a request. ZooKeeper uses opcode 0 for them."""
 ZOOKEEPER_PREFIX: Final = "zk."
@@ -64,7 +64,9 @@ class Rare(NamedTuple):
     throttled_ms: float = 0.0
     rule: tuple[Any, ...] = ()
     detail: str = ""
-    duplicates: tuple[tuple[str, int, int], ...] = ()  # (topic, partition, offset of the earlier copy or -1 if deduplicated)
+    # (topic, partition, offset) for each duplicate batch. The offset is where the batch was first written, or -1 if the broker discarded
+    # the duplicate.
+    duplicates: tuple[tuple[str, int, int], ...] = ()
     paths: tuple[str, ...] = ()  # znode paths
 
 
@@ -74,7 +76,7 @@ PackedRow = tuple[int, int, int, int, float, float, float, float, bytes, bytes, 
 - the number of bytes sent on the connection, up to and including this request
 - the row's sequence number within the connection
 - the API key and version
-- the monotonic times at which the request arrived, started, left its handler and finished
+- monotonic timestamps for when the request arrived, when handling started, when the handler returned and when the request completed
 - the request bytes, without the size prefix
 - the response bytes
 - the first error code in the response

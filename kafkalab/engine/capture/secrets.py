@@ -1,4 +1,5 @@
-"""Redacts secrets from a frame before it is stored: login data, tokens, SCRAM credentials, sensitive configs and metadata log records.
+"""Redacts secrets from a frame before it is stored. This covers login credentials, tokens, SCRAM credentials, sensitive configs and
+metadata log records.
 
 If a message type can contain secrets, any bytes that are not described by its schema are also redacted.
 """

@@ -76,8 +76,8 @@ def _request_name_paths(api_key: int, version: int) -> tuple[_NamePath, ...]:
 
 
 def _places(layout: Layout, kind: str) -> tuple[_NamePath, ...]:
-    """Return the paths to the resource name fields in a message layout. ``kind`` is the resource type that the message describes,
-    if any.
+    """Return the paths of the fields that hold resource names in a message layout. ``kind`` is the type of resource that the message
+    describes, if any.
     """
     places = []
     for field in layout.fields:

@@ -47,7 +47,7 @@ def keep_frame(api_key: int, frame: bytes, *, is_response: bool, paths: Sequence
     if api_key == HANDSHAKE:
         secrets = [(_PASSWORD_AT[is_response], _PASSWORD_AT[is_response] + wire.PASSWORD_BYTES)]
     elif api_key in (ZOOKEEPER_KEY + OpCode.AUTH, UNKNOWN) and not is_response:
-        # Redact a request with an unsupported opcode in the same way as login data, because it may be part of a SASL exchange.
+        # A request with an unsupported opcode may be part of a SASL exchange, so redact it as if it contained credentials.
         login = ZkMessage(api_key, KeptFrame(head), is_response=False).nodes[-1]
         secrets = [(login.start + wire.INT.size if login.name == "data" else SIZE_BYTES + wire.REQUEST_HEADER.size, len(head))]
     else:
@@ -96,7 +96,9 @@ class _DataFinder(JuteReader):
 
 
 def _data_ranges(api_key: int, head: bytes, paths: Sequence[str], *, is_response: bool) -> list[tuple[str, int, int]]:
-    """Return the (path, start, end) ranges of znode data in a frame. Bytes that cannot be parsed are treated as data with an empty path."""
+    """Return (path, start, end) for each piece of znode data in a frame. Bytes that cannot be parsed are also treated as znode data, with
+    an empty path.
+    """
     op = api_key - ZOOKEEPER_KEY
     if is_response and op != OpCode.GET_DATA:
         return []
@@ -193,7 +195,7 @@ class ZkMessage(JuteReader):
     def _node(self, name: str, read: Callable[[], T]) -> T:
         """Read a value, and add a node with its byte range to the field tree.
 
-        Values read by nested calls become child nodes. They are kept even if the outer value turns out to be truncated.
+        Any values read by nested calls become children of the new node. They stay in the tree even if the enclosing value is truncated.
         """
         start, siblings, children = self.at, self.nodes, list[FieldNode]()
         self.nodes = children

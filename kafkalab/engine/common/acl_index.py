@@ -1,4 +1,4 @@
-"""Indexes ACLs by resource pattern, so that an authorization check only reads the entries for its resource."""
+"""Indexes ACLs by resource pattern, so that an authorization check reads only the ACLs for the resource being accessed."""
 
 from __future__ import annotations
 

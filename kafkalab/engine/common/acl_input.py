@@ -42,7 +42,7 @@ def parse_acl(principal: str, operation: str, resource_type: str, name: str, *, 
 
 
 def checked(acl: Acl) -> Acl:
-    """Return the ACL after checking that it could match a request.
+    """Validate and return the ACL. An ACL that could never match a request is rejected.
 
     :raises ValueError: if the ACL can never match. The message suggests a correction.
     """

@@ -17,7 +17,7 @@ EVERY_USER: Final = "User:*"
 class _Code(IntEnum):
     @classmethod
     def _missing_(cls, value: object) -> Self:
-        # As in Kafka, a code from a newer version maps to UNKNOWN.
+        # As in Kafka, map unrecognized codes to UNKNOWN. They may come from a newer Kafka version.
         return cls(0)
 
     @property
@@ -147,7 +147,8 @@ class Acl(NamedTuple):
     def of(cls, resource: Any, entry: Any, pattern_type: int) -> Acl:
         """Build an ACL from a decoded message or metadata record.
 
-        The parts are passed separately, because messages nest the fields differently and use different names for the pattern type.
+        The resource, pattern type and entry are separate arguments, because each message nests these fields differently and the name of the
+        pattern type field varies.
         """
         return cls(
             ResourceType(resource.resource_type),

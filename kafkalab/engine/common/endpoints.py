@@ -20,7 +20,7 @@ ALL_IPV4: Final = "0.0.0.0"
 ALL_IPV6: Final = "::"
 LOOPBACK: Final = "127.0.0.1"
 LOCALHOST: Final = "localhost"
-"""The host name for both the IPv4 and the IPv6 loopback address. Some clients resolve it to ``::1`` and never try IPv4."""
+"""The loopback host name, which covers both IPv4 and IPv6. Some clients resolve it to ``::1`` and never try IPv4."""
 _LOOPBACK_IPV6: Final = "::1"
 
 
@@ -71,7 +71,9 @@ class Endpoint:
 
     @property
     def serves_this_machine(self) -> bool:
-        """Whether local clients can use the advertised address, regardless of which network the machine is on."""
+        """Whether the advertised address is a loopback address that reaches this listener. If so, local clients can connect no matter which
+        network the machine is on.
+        """
         if self.advertised is None or not (is_wildcard(self.host) or is_loopback(self.host)):
             return False
         host, port = self.advertised
@@ -87,7 +89,7 @@ class Endpoint:
 
 @dataclass(frozen=True, slots=True)
 class ListenerReach:
-    """The reachability of one listener across all brokers: which machines can connect, and which addresses are advertised."""
+    """Describes which machines can connect to a listener, and which addresses the brokers advertise for it."""
 
     name: str
     host: str
@@ -97,5 +99,5 @@ class ListenerReach:
     is_wide: bool
     """Whether other machines can connect."""
     serves_this_machine: bool
-    """Whether local clients can use the advertised addresses, regardless of which network the machine is on."""
+    """Whether the advertised addresses work for local clients, no matter which network the machine is connected to."""
     protocol: str = "PLAINTEXT"

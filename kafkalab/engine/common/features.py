@@ -36,7 +36,7 @@ FINALIZED_AT_FIRST: Final[Mapping[str, int]] = MappingProxyType(
         "transaction.version": 2,
     }
 )
-"""The finalized feature levels of a new cluster."""
+"""The finalized feature levels that a new cluster starts with."""
 
 _DEFAULT_SINCE: Final[Mapping[str, tuple[tuple[int, int], ...]]] = MappingProxyType(
     {
@@ -48,7 +48,7 @@ _DEFAULT_SINCE: Final[Mapping[str, tuple[tuple[int, int], ...]]] = MappingProxyT
         "streams.version": ((1, 29),),
     }
 )
-"""The default feature levels for formatting storage, in Kafka's feature order.
+"""The feature levels used by default when storage is formatted. The features are listed in the same order as in Kafka.
 
 Each feature maps to (level, metadata.version) pairs. The level is the default from that metadata.version onward.
 """

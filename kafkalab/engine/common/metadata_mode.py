@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Final
 
 ZOOKEEPER: Final = "zookeeper"
-"""The role of a ZooKeeper server. It cannot be combined with other roles."""
+"""The node role for a ZooKeeper server. It cannot be combined with other roles."""
 
 
 class MetadataMode(StrEnum):

@@ -1,4 +1,4 @@
-"""The type of the random number generator injected into engine components. Tests and the simulator seed it."""
+"""The type of random number generator that engine components receive. Tests and the simulator pass in a seeded generator."""
 
 from random import Random
 

@@ -6,7 +6,9 @@ from pathlib import Path
 
 
 def resources_dir() -> Path | None:
-    """The resources directory, or None if it is missing. In ``kafkalab-headless`` it contains only the lists of jars."""
+    """Return the resources directory, or None if it is missing. In ``kafkalab-headless``, the directory contains only the lists of JAR
+    files.
+    """
     package = Path(__file__).resolve().parents[2]
     for candidate in (package / "resources", package.parent / "resources"):
         if (candidate / "java").is_dir():

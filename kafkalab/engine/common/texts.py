@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterable, Mapping
 class Translatable(str):
     """An English string that remembers its template and placeholder values, so that the UI can translate it.
 
-    The log, the CLI and the Python API see an ordinary string. The template is preserved by ``pickle``, ``str(text)`` and ``str(error)``,
-    and when the string is inserted into another template. Using an f-string, ``+`` or any other ``str`` method gives a plain string without
-    the template.
+    In the log, the CLI and the Python API, it behaves like an ordinary string. The template survives ``pickle``, ``str(text)``,
+    ``str(error)`` and insertion into another template. An f-string, ``+`` or any other ``str`` method returns a plain string without the
+    template.
     """
 
     __slots__ = ("meaning", "template", "values")
@@ -49,7 +49,9 @@ def joined(parts: Iterable[object], separator: str = ", ") -> str:
 
 
 def counted(count: int, noun: str, spec: str = "") -> str:
-    """Format a count with a regular plural, such as ``1 seed`` or ``2 seeds``. Only for untranslated English."""
+    """Format a count and a noun, such as ``1 seed`` or ``2 seeds``. The noun must have a regular plural. Use this only for text that is not
+    translated.
+    """
     return f"{count:{spec}} {noun}{'' if count == 1 else 's'}"
 
 

@@ -1,6 +1,6 @@
 """The engine's clock interface. Clocks are injected, and the engine never reads the system time directly.
 
-Live nodes use their event loop's clock. Test and simulator clocks only advance when instructed.
+A real node uses its event loop's clock. Tests and the simulator use clocks that must be advanced manually.
 """
 
 from __future__ import annotations
@@ -17,9 +17,9 @@ class Timer(Protocol):
 
 
 class SampleDelay(float):
-    """A marker type for timer delays (in ms) whose only purpose is to limit how often telemetry gauges are sampled.
+    """A timer delay in ms. This type marks timers that exist only to limit how often telemetry gauges are sampled.
 
-    A live node fires these timers early when the node's gauge values are requested.
+    When a real node is asked for its current gauge values, it fires these timers early.
     """
 
     __slots__ = ()

@@ -1,4 +1,4 @@
-"""A base class that reduces the import time of the many frozen dataclasses loaded at startup."""
+"""A base class for frozen dataclasses that makes them faster to import. This matters because many of them are loaded at startup."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class ByFields:
         return f"{kind.__qualname__}({', '.join(f'{field.name}={getattr(self, field.name)!r}' for field in fields(kind) if field.repr)})"
 
     def __reduce__(self) -> tuple[Any, ...]:
-        # The default implementation for frozen dataclasses is slower, because it lists the fields again for every object.
+        # This is faster than the default pickling for frozen dataclasses, which rebuilds the field list for every object.
         kind: Any = type(self)
         return _restore, (kind, [getattr(self, name) for name in _field_names(kind)])
 

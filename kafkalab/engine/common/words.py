@@ -20,7 +20,7 @@ _PIECE: Final = re.compile(
 )
 """Matches the parts of a command line that need special handling.
 
-The regex branches without a named group skip over POSIX quotes and escapes, so that their contents are not mistaken for Windows paths.
+The regex alternatives that have no named group consume POSIX quotes and escapes, so that their contents are not mistaken for Windows paths.
 """
 
 
@@ -46,7 +46,8 @@ def split_java_options(value: str) -> list[str]:
     """
     words = split_words(value)
     if len(words) == 1 and value.lstrip().startswith(('"', "'")):
-        # Split the quoted value into options. In cmd.exe, set NAME="-Da -Db" makes the quotes part of the value.
+        # The whole value is quoted, but it may still contain several options. This happens in cmd.exe, where set NAME="-Da -Db" includes
+        # the quotes in the value.
         return [word.strip() for word in re.split(r"\s(?=-[\w-])", words[0]) if word.strip()]
     return words
 

@@ -66,7 +66,8 @@ def activation_records(
         records.append(BeginTransactionRecord(name="Bootstrap records"))
     records += bootstrap
     if any(isinstance(record, FeatureLevelRecord) and record.name == ELR_FEATURE and record.feature_level > 0 for record in bootstrap):
-        # With ELR enabled, all controllers must use the same min.insync.replicas, regardless of their local configs.
+        # Store min.insync.replicas as a cluster-wide config. With eligible leader replicas enabled, all controllers must use the same
+        # value, regardless of their local configs.
         text = str(config.get_int(MIN_ISR))
         records.append(ConfigRecord(resource_type=CONFIG_BROKER, resource_name="", name=MIN_ISR, value=text))
     return [*records, EndTransactionRecord()] if has_transactions else records

@@ -3,8 +3,8 @@
 Broker registrations are stored in the metadata log. Broker sessions, which hold the last heartbeat time, exist only on the active
 controller.
 
-A fenced broker leads no partitions and does not appear in Metadata responses. It is removed from every ISR in which it is not the last
-member.
+A fenced broker cannot lead partitions and does not appear in Metadata responses. It is also removed from each ISR, unless it is the only
+member left.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ def unfence(elections: PartitionElections, broker: BrokerRegistration) -> Plan:
 
 
 def begin_shutdown(elections: PartitionElections, broker: BrokerRegistration) -> Plan:
-    """Start a broker's controlled shutdown. The broker loses its partition leaderships and leaves the ISRs, and it cannot rejoin an ISR."""
+    """Start a controlled shutdown. Leadership is moved off the broker, and the broker is removed from the ISRs and cannot rejoin them."""
     record = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, in_controlled_shutdown=1)
     return Plan(
         records=[record, *elections.without(broker.broker_id)],

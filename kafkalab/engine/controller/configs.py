@@ -92,10 +92,10 @@ class ConfigChanges:
         *,
         is_forwarded: bool,
     ) -> Plan[AlterConfigsResponse.Body]:
-        """Validate a request and plan its records.
+        """Validate a request and compute the metadata records to write.
 
         :param changes_of: returns the changes for one resource in the request, given its current configs.
-        :param is_forwarded: whether a broker has already validated its own configs.
+        :param is_forwarded: whether the request was forwarded by a broker, which has already validated any changes to its own configs.
         """
         counts = Counter((resource.resource_type, resource.resource_name) for resource in request.resources)
         rows: dict[tuple[int, str], AlterConfigsResponse.Response.Body] = {}
@@ -133,7 +133,7 @@ class ConfigChanges:
     def _cleared_elr(self, records: Iterable[ConfigRecord | ClearElrRecord]) -> list[ClearElrRecord]:
         """Build the records that clear the eligible leader replicas (ELR) when min.insync.replicas changes.
 
-        Those replicas were eligible only under the old value (KIP-966).
+        The replicas in the ELR qualified under the old min.insync.replicas, and may not qualify under the new value (KIP-966).
         """
         if not self._elections.elr_enabled:
             return []
@@ -224,7 +224,7 @@ def _directories_in(text: str | None) -> frozenset[str]:
 
 
 def ineffective_settings(records: Iterable[MetadataRecord]) -> list[tuple[str, list[str]]]:
-    """Return the configs in these metadata records that have no effect in KafkaLab, listed per topic or group.
+    """Find the configs that these metadata records set but that KafkaLab does not implement. Return them for each topic or group.
 
     Broker configs are excluded, because each broker logs its own warning.
     """

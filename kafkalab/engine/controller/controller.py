@@ -40,7 +40,7 @@ log = logging.getLogger(__name__)
 
 COPY_METADATA: Final = "copy the metadata from ZooKeeper"
 _PRE_MIGRATION_OPERATIONS: Final = frozenset({"BrokerRegistration", "BrokerHeartbeat", "ControllerRegistration", COPY_METADATA})
-"""The operations that are accepted before the metadata has been copied from ZooKeeper."""
+"""The only operations that are allowed until the metadata has been migrated from ZooKeeper."""
 
 
 class ControllerRaft(MetadataWriter, Protocol):
@@ -135,7 +135,7 @@ class QuorumController:
         return len(self._queue)
 
     def check_records_with(self, check: Callable[[Sequence[MetadataRecord]], None]) -> None:
-        """Install a check that can reject any operation's records by raising ``ApiError``."""
+        """Install a hook that validates each operation's records. The hook rejects them by raising ``ApiError``."""
         self._queue.check = check
 
     # --- leadership ----------------------------------------------------------------------------
@@ -191,7 +191,9 @@ class QuorumController:
         *,
         is_forwarded: bool,
     ) -> Plan[AlterConfigsResponse.Body]:
-        """Like :meth:`ConfigChanges.plan`. Enabling unclean leader election immediately triggers elections for leaderless partitions."""
+        """Like :meth:`ConfigChanges.plan`, but if the change enables unclean leader election, also elect leaders for any leaderless
+        partitions.
+        """
         plan = self._configs.plan(request, changes_of, is_forwarded=is_forwarded)
         if any(isinstance(record, ConfigRecord) and record.name == UNCLEAN_ELECTION for record in plan.records):
 

@@ -1,7 +1,7 @@
 """Determines which partitions must change when brokers join or leave the cluster, or when a client requests elections.
 
-Each partition change is computed in :mod:`~kafkalab.engine.controller.partition_change`. This module derives the inputs from the committed
-image: active brokers, usable directories, the minimum ISR size, and whether unclean elections are allowed.
+The changes themselves are computed in :mod:`~kafkalab.engine.controller.partition_change`. This module reads the inputs from the committed
+metadata image: the active brokers, the usable log directories, the minimum ISR size, and whether unclean elections are allowed.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ UNCLEAN_ELECTION: Final = "unclean.leader.election.enable"
 
 
 class PartitionElections:
-    """Plans partition changes based on the committed image."""
+    """Computes leader and ISR changes from the committed metadata image."""
 
     def __init__(self, image: MetadataImage, config: BrokerConfig, node_id: int, *, is_on_zookeeper: bool = False) -> None:
         """``node_id`` is this controller's id. Its per-node dynamic configs override the cluster-wide defaults.
@@ -56,7 +56,7 @@ class PartitionElections:
     def default_directory(self, broker_id: int) -> uuid.UUID:
         """Return the log directory id for a new replica on a broker.
 
-        If the broker has several log directories, return a placeholder. The broker reports its actual choice later.
+        If the broker has several log directories, return a placeholder. The broker later reports which directory it chose.
         """
         broker = self._image.brokers.get(broker_id)
         if broker is None:
@@ -107,7 +107,7 @@ class PartitionElections:
         return self._config.get_boolean(UNCLEAN_ELECTION) if text is None else text.strip().lower() == "true"
 
     def election_for(self, topic_name: str) -> Election:
-        """Return the election type to use when the controller changes a topic's partitions automatically."""
+        """Return the election type to use for this topic when the controller itself starts an election."""
         return Election.UNCLEAN if self.unclean_allowed(topic_name) else Election.ONLINE
 
     # --- one partition -------------------------------------------------------------------------
@@ -196,7 +196,7 @@ class PartitionElections:
     # --- returning brokers ---------------------------------------------------------------------
 
     def with_unfenced(self, broker_id: int) -> list[PartitionChangeRecord]:
-        """Return the leader election changes for the leaderless partitions that a newly unfenced broker can lead."""
+        """Return the changes that elect a newly unfenced broker as the leader of any leaderless partitions that it can lead."""
         records = []
         rules = self.rules()
         for topic, partition_id, partition in self._partitions_of(broker_id):
@@ -237,7 +237,7 @@ class PartitionElections:
         return self._run_elections(self._image.topics_by_id.values(), Election.PREFERRED)
 
     def of_leaderless(self) -> list[PartitionChangeRecord]:
-        """Return the leader election changes for leaderless partitions in topics that allow unclean election.
+        """Return the changes that elect leaders for leaderless partitions, in topics that allow unclean leader election.
 
         At most :data:`ELECTIONS_PER_PASS_MAX` changes are returned.
         """

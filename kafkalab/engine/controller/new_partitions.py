@@ -30,7 +30,8 @@ def automatic_placements(controller: QuorumController, partitions: int, replicat
     """
     brokers = list(controller.image.brokers.values())
     if controller.is_on_zookeeper:
-        # Exclude fenced brokers. In Kafka, a broker that is down is not registered in ZooKeeper, so it receives no replicas.
+        # Exclude fenced brokers to match Kafka in ZooKeeper mode. There, a broker that is down has no registration, so it is never assigned
+        # replicas.
         brokers = [broker for broker in brokers if not broker.fenced]
         if replication_factor > len(brokers):
             message = f"Replication factor: {replication_factor} larger than available brokers: {len(brokers)}."

@@ -34,7 +34,9 @@ class Plan(Generic[BodyT]):
     fence_cause: str = ""
     silent_ms: float = 0.0
     feature_levels: Mapping[str, int] = field(default_factory=dict)
-    """The feature levels that this operation sets at a client's request. The initial levels of a new cluster are not included."""
+    """The feature levels that a client asked this operation to set. This does not include the levels written when a new cluster is
+    bootstrapped.
+    """
     on_committed: Callable[[int], None] | None = None
     """Called after the operation's records are committed and before the response is sent. It receives the offset of the last record."""
 

@@ -7,10 +7,10 @@ The steps run in the same order as in Kafka, because each step depends on the pr
 3. Elect a leader.
 4. Build the record.
 
-A broker is acceptable as leader if it is active and its replica is in a usable directory. The current leader is kept if it is acceptable.
-Otherwise the first acceptable replica in assignment order is elected from the ISR, or from the ELR if the ISR is empty. If both are empty,
-the last known leader is elected. Failing that, any acceptable replica is elected if unclean election is allowed. Otherwise the partition
-becomes leaderless.
+A replica can lead if its broker is active and its log directory is usable. The current leader is kept if it still qualifies. Otherwise, the
+first qualifying ISR member in assignment order is elected. If the ISR is empty, the ELR is used instead, and if both are empty, the last
+known leader is elected. As a last resort, any qualifying replica is elected if unclean election is allowed. If no replica can be elected,
+the partition becomes leaderless.
 
 If ``eligible.leader.replicas.version`` is disabled, the last ISR member stays in the ISR while its broker is fenced, because it is the only
 replica known to have every committed record. If the feature is enabled, that replica moves to the ELR and the ISR becomes empty.
@@ -49,7 +49,7 @@ class Election(Enum):
 class Circumstances(NamedTuple):
     """The cluster state that affects a partition change.
 
-    A failover creates thousands of instances, so this class and PartitionTarget are named tuples, which are cheap to create.
+    This class and PartitionTarget are named tuples because those are cheap to create, and a failover creates thousands of them.
     """
 
     is_acceptable: Callable[[int], bool]
@@ -269,5 +269,5 @@ def election_kind(old: PartitionRegistration, new: PartitionRegistration) -> str
     if new.leader in old.eligible_leader_replicas:
         return "elr"
     if new.leader in old.adding_replicas and new.leader_recovery_state != LEADER_RECOVERING:
-        return "isr"  # the new leader caught up and completed a reassignment that removed all other replicas
+        return "isr"  # The new leader caught up, which completed a reassignment that removed all the other replicas.
     return "last known leader" if old.last_known_elr == (new.leader,) else "unclean"

@@ -1,4 +1,4 @@
-"""Places the replicas of new partitions, striping them across racks and across the brokers in each rack.
+"""Assigns replicas to brokers for new partitions. Replicas are striped across racks, and across the brokers within each rack.
 
 The starting point is random, and advances by one rack and one broker for each partition. This distributes leaders and replicas evenly. The
 first replica is always placed on an unfenced broker. The other replicas are placed on fenced brokers only if no unfenced brokers are left.
@@ -28,7 +28,7 @@ class _BrokerRing:
         self._round = 0
 
     def next(self, round_number: int) -> int | None:
-        """Return the next broker in this round, or None if the round is exhausted."""
+        """Return the next broker, or None if every broker has already been returned in this round."""
         count = len(self.broker_ids)
         if count and self._round != round_number:
             self._round = round_number
@@ -86,7 +86,7 @@ class _Stripes:
                 leader_rack = (leader_rack + 1) % rack_count
             else:
                 replicas.append(broker_id)
-        # Skip the rack of the first replica once, so that the second replica is in another rack.
+        # Skip the first replica's rack this time, so that the second replica is placed in a different rack.
         passed_over = False
         rack_index = self._start
         while len(replicas) < replication_factor:

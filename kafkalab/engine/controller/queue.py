@@ -41,7 +41,7 @@ class OperationQueue:
     """Runs controller operations against the metadata image and appends their records to the log."""
 
     def __init__(self, clock: Clock, raft: MetadataWriter, image: MetadataImage, refusal: Callable[[], ApiError]) -> None:
-        """``refusal`` returns the error to report for operations whose batch might not have been committed."""
+        """``refusal`` returns the error to use when it is unknown whether an operation's records were committed."""
         self._clock = clock
         self._raft = raft
         self._image = image
@@ -76,8 +76,8 @@ class OperationQueue:
         return forgotten
 
     def _drain(self) -> None:
-        # This method can be re-entered: a single-node quorum commits synchronously in append(), and the resulting response can trigger new
-        # requests. To avoid recursion, leave those requests to the loop in the outer call.
+        # This method can be called recursively. With a single-node quorum, append() commits synchronously, and sending the response can
+        # trigger new requests. Let the loop in the outermost call process those requests.
         if self._draining:
             return
         self._draining = True

@@ -14,8 +14,8 @@ from kafkalab.engine.common.time import Clock, Timer
 
 TIMER_RESOLUTION_MS: Final = 1.0
 STALL_MS: Final = 1_000.0
-"""If a session timer fires at least this late, the controller itself is assumed to have been paused. Brokers must not be fenced for
-heartbeats that the controller missed during its own pause.
+"""If a session timer fires at least this late, assume that the controller itself was paused. It could not process heartbeats during the
+pause, so it must not fence brokers for missing them.
 """
 STALL_GRACE_MS: Final = 2_000.0
 """The grace period (one heartbeat interval) for processing heartbeats that arrived while the controller was paused."""

@@ -1,4 +1,4 @@
-"""Controller telemetry. Each committed metadata change is reported as gauge updates and as events that include the cause of the change."""
+"""Controller telemetry. Each committed metadata change updates the affected gauges and emits events that explain why it happened."""
 
 from __future__ import annotations
 
@@ -57,9 +57,8 @@ _RESOURCE_KINDS: Final[dict[int, ResourceKind]] = {
 class ControllerTelemetry:
     """Converts metadata deltas into telemetry events and gauges.
 
-    Only the active controller reports telemetry, but it could crash after committing the deletion of a resource and before removing that
-    resource's gauge. Each standby controller therefore tracks the gauges of deleted resources, and removes those gauges when it becomes
-    active.
+    Only the active controller reports telemetry. If it crashes just after deleting a resource, that resource's gauge may be left behind. To
+    handle this, standby controllers keep track of deleted resources, and remove their gauges when they become active.
     """
 
     def __init__(self, *, node_id: int, clock: Clock, sink: TelemetrySink, config: BrokerConfig) -> None:
@@ -71,7 +70,9 @@ class ControllerTelemetry:
         self._active_since_ms = 0.0
 
     def watch(self, delta: MetadataDelta) -> None:
-        """Remember the gauges of the resources that a metadata delta deletes. Called on standby controllers."""
+        """Record which resources a metadata delta deletes, so that their gauges can be removed after a failover. Called on standby
+        controllers.
+        """
         for key in self._removed_keys(delta):
             self._gone[key] = None
             if len(self._gone) > GONE_KEPT_MAX:
@@ -85,11 +86,11 @@ class ControllerTelemetry:
         if can_upgrade and (higher := levels_to_raise(image.features)):
             present = ", ".join(f"{name}={image.features.get(name, 0)}" for name in higher)
             log.info("This cluster has %s. To upgrade to the default feature levels, run: %s", present, upgrade_command(higher))
-        # Report the broker gauges first, because they include the time at which this controller became active. The telemetry hub needs that
-        # time before it receives the gauge removals below.
+        # Report the broker gauges first, because they tell the telemetry hub when this controller became active. The hub needs to know that
+        # before the stale gauges are removed below.
         for broker in image.brokers.values():
             self._report_broker_state(broker)
-        # Keep the gauges of topics that were deleted and then recreated, so that these topics do not briefly appear as deleted.
+        # If a deleted topic has since been recreated, keep its gauge. Otherwise, the topic would briefly show up as deleted.
         for name in image.topics_by_name:
             self._gone.pop(TopicKey(name), None)
         for key in self._gone:

@@ -1,4 +1,5 @@
-"""Buffers the coordinator records of open transactions. These records take effect only when their transaction commits.
+"""Buffers the records that open transactions have written to a coordinator's log. These records take effect only when their transaction
+commits.
 
 A coordinator's log is compacted, so only the last record for each key survives. The in-memory state must match the compacted log. On
 commit, a buffered record is skipped if a later record or tombstone for the same key has already been committed.
@@ -34,7 +35,7 @@ class HeldRecords:
         """The record keys written by each open transaction, indexed by producer id."""
         self._count = 0
         self.on_held: Callable[[RecordKey], None] = lambda key: None
-        """Called with the record key whenever a record from an open transaction is buffered."""
+        """Called with the record's key whenever a transactional record is buffered."""
 
     def hold(self, producer_id: int, key: RecordKey, value: RecordValue | None) -> None:
         """Buffer a record until its transaction completes."""
@@ -74,7 +75,7 @@ class HeldRecords:
         return records
 
     def records(self) -> list[CoordinatorRecord]:
-        """Return the records of all open transactions."""
+        """Return the buffered records from all open transactions."""
         return [(key, record.value) for key, held in self.by_key.items() for record in held.values()]
 
     def _remove(self, producer_id: int, key: RecordKey) -> None:

@@ -21,10 +21,10 @@ class LoadQueue:
         self._clock = clock
         self._steps: deque[Step] = deque()
         self._timer = Alarm(clock)
-        """The timer that starts the next loading time slice. The timer is inactive while the queue is idle."""
+        """Schedules the next time slice for loading shards. Inactive while the queue is idle."""
         self._ends_ms = 0.0
         self._is_over = False
-        """Whether the current loading time slice has expired. Until it expires, a newly queued shard starts loading immediately."""
+        """Whether the current time slice has been used up. If time remains, a newly queued shard starts loading immediately."""
 
     def add(self, step: Step) -> None:
         """Queue a shard for loading."""

@@ -35,7 +35,7 @@ SLICE_BYTES_MAX: Final = 262_144
 SLICE_MS_MAX: Final = 5.0
 """The size and time limits for one loading step. Loading yields to the event loop when either limit is reached."""
 HEAD_BYTES: Final = 2
-"""The size of the record type prefix in a key, and of the version prefix in a value."""
+"""The size of the prefix at the start of each key and value. It holds the record type in a key, and the version in a value."""
 
 Decode = Callable[[bytes | None, bytes | None], CoordinatorRecord]
 """A function that decodes a record's key and value.
@@ -46,8 +46,8 @@ Decode = Callable[[bytes | None, bytes | None], CoordinatorRecord]
 
 def decoder_of(types: RecordTypes) -> Decode:
     """Return a decoder for a topic with the given record types."""
-    # Cache the key and value decoders by the raw bytes of the record type and value version. Without the cache, looking up the decoders
-    # would take longer than decoding an offset commit record.
+    # Cache the key and value decoders, using the raw record type and version bytes as the cache key. Otherwise, finding the decoders for an
+    # offset commit record would take longer than decoding it.
     readers: dict[tuple[bytes, bytes], tuple[Reader, Reader]] = {}
 
     def decode(key: bytes | None, value: bytes | None) -> CoordinatorRecord:
@@ -90,7 +90,7 @@ class LogReplay:
 
     Transactional records are replayed when their COMMIT marker is reached, and discarded on an ABORT marker.
 
-    :param held: stores the records of transactions that are still open at the end of the log.
+    :param held: buffers the records from transactions that are still open at the end of the log.
     """
 
     def __init__(

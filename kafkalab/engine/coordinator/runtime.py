@@ -35,8 +35,8 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 log = logging.getLogger(__name__)
 
 STALL_CHECK_MS: Final = 1_000
-"""The interval at which a loading shard checks whether its partition is below the minimum ISR. The shard cannot finish loading in that
-state, so the stall is reported.
+"""How often to check whether a partition is below the minimum ISR size while its shard is loading. If it is, loading cannot finish, and the
+problem is reported.
 """
 
 S = TypeVar("S", bound=CoordinatorShard)
@@ -165,7 +165,7 @@ class CoordinatorRuntime(Generic[S]):
     # --- requests --------------------------------------------------------------------------------
 
     def readable_shard(self, partition: int) -> S:
-        """Return a partition's shard for a read-only request. The shard may not include the latest writes.
+        """Return a partition's shard for a read-only request. The shard might not reflect the latest writes.
 
         :raises ApiError: NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, or COORDINATOR_NOT_AVAILABLE after shutdown.
         """
@@ -190,8 +190,8 @@ class CoordinatorRuntime(Generic[S]):
     def active_shard(self, partition: int) -> S:
         """Return a partition's fully loaded shard.
 
-        :raises ApiError: the same errors as :meth:`readable_shard`, or COORDINATOR_NOT_AVAILABLE if the shard can only serve reads.
-            Coordinator writes normally fail with the latter error while the ISR is below its minimum size.
+        :raises ApiError: in the same cases as :meth:`readable_shard`. Also raises COORDINATOR_NOT_AVAILABLE if the shard is read-only,
+            because that is the usual error for a coordinator write while the ISR is below its minimum size.
         """
         shard = self.readable_shard(partition)
         if not shard.context.is_active:

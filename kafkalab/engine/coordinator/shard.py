@@ -27,7 +27,7 @@ class ShardContext:
 
 
 class CoordinatorShard(Protocol):
-    """The interface that the runtime requires of a shard."""
+    """The interface that every coordinator shard must implement."""
 
     @property
     def context(self) -> ShardContext:

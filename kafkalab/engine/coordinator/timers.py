@@ -9,9 +9,7 @@ from kafkalab.engine.coordinator.result import Command, Result
 
 
 class _Entry:
-    """A scheduled callback and its deadline. Postponing the deadline does not reset the underlying timer, so that timer may fire before the
-    deadline.
-    """
+    """A scheduled callback and its deadline. The underlying timer may fire early, because it is not reset when the deadline is extended."""
 
     __slots__ = ("command", "due_ms", "fires_ms", "timer")
 
@@ -25,8 +23,8 @@ class _Entry:
 class TimerTable:
     """Keyed timers that run coordinator operations. Scheduling a timer replaces any existing timer with the same key.
 
-    Every heartbeat and offset commit postpones a member's session timer, so postponing must be cheap. It only updates the stored deadline.
-    When the underlying clock timer fires before that deadline, it is rescheduled for the remaining time.
+    Extending a deadline must be cheap, because every heartbeat and offset commit extends a member's session. Only the stored deadline is
+    updated. If the underlying timer fires before that deadline, it is rescheduled for the remaining time.
     """
 
     def __init__(self, clock: Clock, write: Callable[[Result], None]) -> None:

@@ -1,9 +1,9 @@
 """Tracks a coordinator shard's writes until they are committed.
 
-* A write is appended with acks=all. Once committed, its records are replayed into the shard in log order, and then its callback runs. * A
-  write that times out fails with an error, but is still replayed if it is committed later, because the log is the source of truth. *
-  Transactional records are held until their marker is committed, and are then replayed or dropped, as they are when the log is loaded. *
-  When this broker loses leadership of the partition, all pending writes fail and are no longer replayed.
+* A write is appended with acks=all. Once committed, its records are replayed into the shard in log order, and then its callback runs.
+* A write that times out fails with an error, but is still replayed if it is committed later, because the log is the source of truth.
+* Transactional records are held until their marker is committed, and are then replayed or dropped, as they are when the log is loaded.
+* When this broker loses leadership of the partition, all pending writes fail and are no longer replayed.
 """
 
 from __future__ import annotations
@@ -37,8 +37,8 @@ class WritableLog(Protocol):
     ) -> None:
         """Append one batch with acks=all. ``on_done(error, base offset)`` is called when the batch is committed or the append fails.
 
-        The callbacks for a partition run in offset order. If ``transaction_version`` is given, the batch must be a valid part of its
-        producer's transaction.
+        For each partition, callbacks run in offset order. If ``transaction_version`` is given, the append also checks that the batch
+        belongs to the producer's transaction.
         """
 
 
@@ -116,10 +116,10 @@ class PendingWrites:
         self._writes: OrderedDict[_Write, None] = OrderedDict()
         """The uncommitted writes in log order. They also time out in this order."""
         self._late: dict[_Write, None] = {}
-        """Writes that timed out. They have failed with an error but may still be committed."""
+        """Writes that have timed out. Their callers have already received an error, but the records may still be committed."""
         self._timer = Alarm(clock)
-        """A single timeout timer for all uncommitted writes, which is cheaper than one timer per write. The timer is set to the oldest
-        write's deadline and is left running even if that write completes in time.
+        """One timer enforces the timeout for all uncommitted writes, which is cheaper than a timer per write. It is set to the oldest
+        write's deadline, and is left running even if that write completes in time.
         """
         self._is_closed = False
 

@@ -4,7 +4,7 @@ The lists are based on kafka-clients 4.3.1. They include the error codes documen
 codes that its producer, consumer and admin client handle explicitly. For admin and controller APIs, they also include the errors from Kafka
 4.3.1's handlers (KafkaApis, ControllerApis, the control managers, KafkaRaftClient).
 
-UNSUPPORTED_VERSION is omitted, as are most partition-level errors of inter-node APIs. Each API's most common error comes first.
+The lists omit UNSUPPORTED_VERSION and, for inter-node APIs, most partition-level errors. Each list starts with the API's most common error.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ _REQUEST_LEVEL_ERRORS: Final[Mapping[ApiKey, str]] = {
     ApiKey.ELECT_LEADERS: _CONTROLLER,
     ApiKey.ALTER_PARTITION_REASSIGNMENTS: _CONTROLLER,
 }
-"""Request-level or group-level errors, for responses that also have per-partition errors."""
+"""The errors that apply to a whole request or group. Listed for APIs whose responses can also contain per-partition errors."""
 
 _ERRORS: Final[Mapping[ApiKey, str]] = {
     ApiKey.PRODUCE: f"""{_LEADER} NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND REQUEST_TIMED_OUT MESSAGE_TOO_LARGE

@@ -63,7 +63,7 @@ with ThreadPoolExecutor() as pool:
 
 @dataclass(frozen=True, kw_only=True)
 class FaultTestPlan:
-    """A language-independent description of a test to generate from fault rules."""
+    """Describes the test to generate from a set of fault rules, independently of the programming language."""
 
     name: str
     rules: Sequence[Rule]
@@ -83,13 +83,13 @@ class FaultTestPlan:
 
 
 def plan_test(rules: Sequence[Rule], topics: Mapping[str, int] | None = None, inputs: Collection[str] | None = None) -> FaultTestPlan:
-    """Decide which topics a generated test creates, fills with input records, and checks.
+    """Decide which topics a generated test should create, which it should fill with input records, and which it should check.
 
     :param topics: the topics that the test needs, with their partition counts. Topics referenced by the fault rules are added
         automatically.
-    :param inputs: the topics that the application only reads. All other topics are outputs. If omitted, the inputs are inferred from the
-        fault rules. If at least one rule targets a consumer, the inputs are all topics that are not named by a non-consumer rule. Otherwise
-        there are no inputs.
+    :param inputs: the topics that the application reads but does not write. All other topics are outputs. If omitted, the inputs are
+        inferred from the fault rules. If no rule targets a consumer, there are no inputs. Otherwise, every topic is an input unless it
+        appears in a rule that does not target a consumer.
     """
     assert rules, "a test is about a rule"
     needed = dict(topics or {})
@@ -103,7 +103,7 @@ def plan_test(rules: Sequence[Rule], topics: Mapping[str, int] | None = None, in
         inputs = needed.keys() - outputs if any(map(_targets_consumer, rules)) else ()
     return FaultTestPlan(
         name=_test_name(rules[0]),
-        # Drop the application filter from the fault rules. In a test, the broker sees the test runner's name as the application name, so
+        # Remove the application filter from the fault rules. During a test, the broker identifies the application as the test runner, so
         # the filter would never match.
         rules=[replace(rule, app=None) for rule in rules],
         topics=needed,

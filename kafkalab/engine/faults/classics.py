@@ -90,8 +90,8 @@ def classic_rule(name: str, *, app: str | None = None, client: str | None = None
 def rule_like(
     api: str, client_id: str, *, topics: Sequence[str] = (), groups: Sequence[str] = (), transactional_id: str | None = None, **effect: Any
 ) -> Rule:
-    """Build a fault rule from a captured request. The rule fires on the next request with the same API and client. If the captured request
-    has a topic, group or transactional id, these must match too.
+    """Build a fault rule from a captured request. The rule fires the next time the same client calls the same API. If the captured request
+    refers to a topic, group or transactional id, the new request must refer to the same one.
 
     :param effect: additional rule fields, such as ``hold=True``.
     :raises InvalidRule: if the API does not support this effect.

@@ -103,7 +103,9 @@ class DiskFaults:
         return taken
 
     def left(self, path: str | Path) -> int | None:
-        """Return the free bytes on a disk with a FULL fault, or None if the real disk's free space applies."""
+        """Return the free space in bytes on a disk with a FULL fault. Return None if there is no such fault, in which case only the real
+        disk limits writes.
+        """
         fault = self._of(path)
         return self._left[fault] if fault is not None and fault.kind is DiskFaultKind.FULL else None
 

@@ -30,7 +30,7 @@ FIELDS_MAX: Final = 500
 TEXT_BYTES_MAX: Final = 32_767
 """The protocol's maximum string length. Longer record keys and values are not listed."""
 RECORD_FIELD: Final = ".records["
-"""A field path that contains this substring refers to a record key or value."""
+"""A substring that identifies field paths that refer to a record key or value."""
 
 _RANGES: Final[Mapping[str, tuple[float, float]]] = {
     **{f"int{bits}": (-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for bits in (8, 16, 32, 64)},
@@ -51,7 +51,7 @@ def fields_of(api_key: int, version: int, request: Mapping[str, Any]) -> tuple[H
 
 
 def apply_edits(api_key: int, version: int, request: Mapping[str, Any], edits: Mapping[str, FieldValue]) -> None:
-    """Apply edits returned by :func:`checked_edits` to a request in place."""
+    """Modify a request in place, using the edits returned by :func:`checked_edits`."""
     for field, change in _fields(api_key, version, request):
         if field.path in edits:
             change(edits[field.path])
@@ -75,8 +75,8 @@ def describe_edits(edits: Mapping[str, FieldValue], *, with_contents: bool) -> s
 
 
 def client_timeout(api_key: int, request: Mapping[str, Any], software_name: str) -> tuple[int, str]:
-    """Return the client's response timeout in ms and the name of the config that controls it. Client defaults are assumed for values that
-    the request does not include.
+    """Return how long the client will wait for a response, in ms, and the name of the config that controls this. If the request does not
+    include a timeout, assume the client's default.
     """
     if api_key == ApiKey.JOIN_GROUP:
         return request.get("rebalance_timeout", request["session_timeout"]), "max.poll.interval.ms"

@@ -1,6 +1,6 @@
 """Injected network faults, which block, delay, drop or throttle traffic from one party to another.
 
-A party is either a single node or the set of all peers that are not nodes, which is called "clients". A fault applies to one direction of
+A party is either a single node or "clients", which stands for everything that is not a node. A fault affects traffic in one direction on
 all connections between two parties, regardless of which side opened them.
 
 As with TCP, no data is permanently lost. Data held up by a blocked link arrives when the link is restored, unless either side has closed
@@ -48,12 +48,14 @@ class Chance(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class LinkFault:
-    """The faults on traffic from ``source`` to ``target``."""
+    """The network faults that affect traffic from ``source`` to ``target``."""
 
     source: int
     target: int
     is_cut: bool = False
-    """Whether the link is blocked completely. A blocked link delivers neither data nor connection close events."""
+    """Whether the link is completely blocked. No data gets through, and the receiver is not notified if the sender closes the
+    connection.
+    """
     delay_ms: float = 0.0
     jitter_ms: float = 0.0
     """The maximum random amount added to or subtracted from each chunk's delay. Chunks are never reordered."""
@@ -103,7 +105,7 @@ class LinkFaults:
 
     @property
     def active(self) -> bool:
-        """Whether any link of this node has a fault."""
+        """Whether any of this node's network links has a fault."""
         return bool(self._by_direction)
 
     def set(self, faults: Iterable[LinkFault]) -> None:
@@ -116,18 +118,19 @@ class LinkFaults:
         }
 
     def incoming(self, party: int) -> LinkFault | None:
-        """Return the fault, if any, on traffic from ``party`` to this node. ``party`` is a node id or ``CLIENTS``."""
+        """Return the fault that affects traffic from ``party`` to this node, if any. ``party`` is a node id or ``CLIENTS``."""
         return self._by_direction.get((party, self._node_id))
 
     def outgoing(self, party: int) -> LinkFault | None:
-        """Return the fault, if any, on traffic from this node to ``party``, which is a node id or ``CLIENTS``."""
+        """Return the fault that affects traffic from this node to ``party``, if any. ``party`` is a node id or ``CLIENTS``."""
         return self._by_direction.get((self._node_id, party))
 
 
 class LinkQueue:
-    """Queues the in-transit data for one direction of a faulty connection, and tracks when each item is due to arrive.
+    """Holds the data in transit in one direction on a connection with a network fault, and tracks when each item is due to arrive.
 
-    Items are opaque. A connection close is queued as an item of size 0. Times are in milliseconds on the monotonic clock.
+    The queue does not inspect its items. Closing the connection is represented by an item of size 0. Times are in milliseconds on the
+    monotonic clock.
     """
 
     def __init__(self, chance: Chance) -> None:

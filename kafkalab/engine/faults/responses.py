@@ -127,7 +127,7 @@ def corrupted(records: bytes, *, is_message_set: bool = False) -> bytes | None:
     """Return a copy of the fetched batches with one bit flipped, invalidating the checksum of the first data batch. Return None if there is
     no data batch.
 
-    If that batch is uncompressed and its last record has no headers, the flipped bit is in the last byte of that record's value.
+    The flipped bit is in the last byte of the last record's value, provided that the batch is uncompressed and the record has no headers.
 
     :param is_message_set: whether the records are in message format 0 or 1. In that case, the first message is corrupted.
     """

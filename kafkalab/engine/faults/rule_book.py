@@ -1,7 +1,8 @@
-"""The rule book: a cluster's ordered list of fault rules, and how often each rule has fired.
+"""Stores a cluster's fault rules in order, and counts how many times each rule has fired.
 
-All nodes share one rule book, so a rule with ``times=1`` fires once in the whole cluster. A node finds the rules that match a request, and
-asks the rule book which of them fires. If a rule skips the request because of ``after`` or ``probability``, the next rule is tried.
+All nodes share one ``RuleBook``, so a rule with ``times=1`` fires only once across the whole cluster. Each node finds the rules that match
+a request, and the ``RuleBook`` decides which of them fires. If a rule does not fire because of its ``after`` or ``probability`` setting,
+the next rule is tried.
 """
 
 from __future__ import annotations

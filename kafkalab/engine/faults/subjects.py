@@ -1,8 +1,8 @@
 """Extracts a request's subjects (the partitions, topics, groups and transactional ids that it refers to) for any API and version.
 
-Requests are represented as dicts, in the form that the encoder accepts. Kafka's message definitions use only a few names for these fields,
-so one traversal works for all APIs. The same traversal can remove subjects from a request, so that the broker handles only the remaining
-subjects. Request capture uses the same tables, so capture filters and fault rules match topics and groups identically.
+Requests are represented as dicts, in the form that the encoder accepts. One traversal works for all APIs, because Kafka's message
+definitions use only a few field names for these resources. The traversal can also remove resources from a request, so that the broker
+handles only the rest. Request capture uses the same field names, so capture filters and fault rules match topics and groups identically.
 """
 
 from __future__ import annotations
@@ -32,14 +32,14 @@ SUBJECT_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id
 KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
 RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
 _GROUP_ONLY_APIS: Final = apis_with(ApiRole.HEARTBEAT)
-"""The APIs that fault rules can match by group but not by topic or partition. Their requests list topics and partitions only when these
-have changed.
+"""The APIs for which a fault rule can match on the group, but not on a topic or partition. These requests include topics and partitions
+only when something about them has changed.
 """
 
 
 class RuleSubject(NamedTuple):
-    """A resource that a request refers to: a partition, topic, group or transactional id. Parent resources are included, so a partition
-    also carries its topic.
+    """A resource that a request refers to: a partition, topic, group or transactional id. It also identifies any parent resource, such as
+    the topic that a partition belongs to.
     """
 
     topic: str | None = None

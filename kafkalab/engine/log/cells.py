@@ -1,5 +1,5 @@
-"""Reads a small range of records from a replica. For compacted topics, this module also finds the newer record, if any, that supersedes
-each one.
+"""Reads a small range of records from a replica. For compacted topics, it also checks whether each record has been superseded by a newer
+record with the same key.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ CELLS_MAX: Final = 256
 KEY_BYTES_MAX: Final = 64
 VALUE_BYTES_MAX: Final = 256
 PIECE_BYTES: Final = 128 * 1024
-"""The number of bytes per read. Reads are kept small because they block the node from serving requests."""
+"""The number of bytes to read at a time. Reads are kept small because the node cannot serve requests during a read."""
 READ_BYTES_MAX: Final = 8 * 1024 * 1024
 """The maximum number of decompressed bytes to process. The limit applies separately to two steps: reading the requested records, and
 searching for newer records with the same keys.
@@ -154,7 +154,7 @@ def _cell(record: Record, header: BatchHeader, standing: Standing) -> RecordCell
 
 
 class _Replacements:
-    """Finds the next record with the same key for each given record. Like the cleaner, it only considers committed records."""
+    """For each given record, finds the next record that has the same key. Like the log cleaner, it considers only committed records."""
 
     def __init__(self) -> None:
         self.found: dict[int, int] = {}

@@ -66,7 +66,8 @@ class LogConfig:
 
     @classmethod
     def from_map(cls, values: Mapping[str, str], defaults: Self | None = None) -> Self:
-        """Override ``defaults`` with values keyed by Kafka config name. Configs that do not affect logs are ignored.
+        """Build a config from a mapping of Kafka config names to values, using ``defaults`` for missing entries. Configs that do not affect
+        logs are ignored.
 
         :raises ValueError: when a value cannot be parsed. The message names the config.
         """

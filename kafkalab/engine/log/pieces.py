@@ -21,7 +21,7 @@ class IndexEntry(NamedTuple):
 
 
 class BatchPlace(NamedTuple):
-    """The location of a batch, and the offset index entry used to find it."""
+    """A batch's location on disk, and the offset index entry that was used to find the batch."""
 
     path: str  # the segment's .log file
     base_offset: int  # the segment's base offset

@@ -3,8 +3,8 @@
 A KafkaLab or Apache Kafka node may be writing to the files while they are read. To allow for that, the readers ignore a trailing partial
 batch, a segment that is deleted during the read, and the zeros at the end of a preallocated index.
 
-Invalid data in the middle of a file is reported when it is reached. The directory reader classes raise an error. The functions that read a
-single file leave the handling of invalid data to the caller.
+Invalid data in the middle of a file is not detected until the reader reaches it. The classes that read a whole directory then raise an
+error, while the functions that read a single file let the caller handle it.
 
 >>> for batch in PartitionReader(Path("data/node-1/orders-0")).batches():  # doctest: +SKIP
 ...     print(batch.header.base_offset, batch.header.record_count, batch.is_valid)
@@ -150,8 +150,8 @@ class StoredBatch:
 def read_batches(path: Path, position: int = 0, *, end: int | None = None) -> Iterator[StoredBatch]:
     """Yield the complete batches of a log file or metadata snapshot. ``position`` must be the start of a batch.
 
-    Iteration stops at a partial batch, zeros or any other invalid data. The caller can find the invalid data directly after the last batch
-    that was yielded.
+    Iteration stops at a partial batch, zero padding or any other invalid data. The invalid data, if any, starts immediately after the last
+    batch that was yielded.
 
     :raises OSError: when the file cannot be read.
     """
@@ -327,7 +327,7 @@ def base_offset_of(path: Path) -> int:
 
 
 class PartitionReader:
-    """Reads the directory of one replica. Nothing is cached between calls."""
+    """Reads the files in one replica's directory. Nothing is cached between calls."""
 
     def __init__(self, directory: Path | str) -> None:
         self.directory = Path(directory)
@@ -413,8 +413,8 @@ class PartitionReader:
     def records(self, from_offset: int = 0, *, committed: bool = False) -> Iterator[Record]:
         """Yield the records starting at ``from_offset``, excluding control records.
 
-        :param committed: skip the records of aborted transactions. Records of open transactions are always returned, because only the
-            leader knows the last stable offset.
+        :param committed: whether to skip records from aborted transactions. Records from open transactions are always returned, because
+            only the leader knows the last stable offset.
         :raises OSError: when a file cannot be read.
         :raises ApiError: when the records of a batch do not match its header.
         """
@@ -435,7 +435,7 @@ class PartitionReader:
                     yield record
 
     def aborted_transactions(self) -> list[TransactionIndexEntry]:
-        """The aborted transactions in the transaction indexes of all segments."""
+        """Return the aborted transactions from every segment's transaction index."""
         found: list[TransactionIndexEntry] = []
         for segment in self.segments():
             try:
@@ -445,9 +445,9 @@ class PartitionReader:
         return found
 
     def max_timestamp(self, segment: SegmentFile) -> int:
-        """The largest timestamp in a segment, -1 when it is empty.
+        """Return the largest timestamp in a segment, or -1 if the segment is empty.
 
-        Only the batches after the last entry of the time index are read, so this is cheap for a large segment.
+        This is fast even for a large segment, because only the batches after the last time index entry are read.
         """
         timestamp, offset = -1, None
         try:
@@ -464,7 +464,7 @@ class PartitionReader:
         try:
             yield from read_batches(segment.path, position)
         except FileNotFoundError:
-            # The segment was deleted concurrently.
+            # The segment was deleted while the log was being read.
             return
 
     def _indexed_position(self, segment: SegmentFile, offset: int | None) -> int:

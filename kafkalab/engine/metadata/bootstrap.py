@@ -34,8 +34,8 @@ def read_bootstrap_file(storage: Storage, directory: Path) -> list[MetadataRecor
     :raises StorageError: if a file is invalid. The message identifies the file and the problem.
     """
     path = directory / BOOTSTRAP_SNAPSHOT_FILE
-    # Fall back to bootstrap.checkpoint. Before Kafka 4.4, the snapshot at offset 0 holds only the voters of a dynamic quorum, and no
-    # bootstrap records.
+    # Fall back to bootstrap.checkpoint. Before Kafka 4.4, the snapshot at offset 0 contains only the voter set for a dynamic quorum, not
+    # the bootstrap records.
     records = _read(storage, path) or _read(storage, path := directory / BOOTSTRAP_FILE)
     if records is not None and not any(
         isinstance(record, FeatureLevelRecord) and record.name == METADATA_VERSION_FEATURE for record in records

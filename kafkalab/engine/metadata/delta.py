@@ -41,8 +41,8 @@ class MetadataDelta:
     changed_tokens: set[str] = field(default_factory=set)
     producer_ids_changed: bool = False
     missed_topics: frozenset[uuid.UUID] = frozenset()
-    """In ZooKeeper mode, the topics that are missing from a full metadata update sent by the controller. They are treated as deleted.
-    Because the deletion was not explicit, their files are kept as stray logs.
+    """In ZooKeeper mode, the topics that the controller omitted from a full metadata update. They are treated as deleted, but their files
+    are kept as stray logs because the controller did not explicitly delete them.
     """
     unreadable_topics: frozenset[str] = frozenset()
     """In ZooKeeper mode, the topics whose znodes the controller cannot read. Their logs are not treated as stray logs."""

@@ -161,11 +161,11 @@ class MetadataImage:
         return None if topic is None else topic.partitions.get(partition_id)
 
     def config(self, resource_type: int, name: str) -> Mapping[str, str]:
-        """A resource's configs, empty if it has none."""
+        """Return a resource's configs, or an empty mapping if it has none."""
         return self.configs.get(ConfigResource(resource_type, name), _NO_CONFIGS)
 
     def topic_config(self, name: str) -> Mapping[str, str]:
-        """A topic's configs, empty if it has none."""
+        """Return a topic's configs, or an empty mapping if it has none."""
         return self.configs.get(ConfigResource(CONFIG_TOPIC, name), _NO_CONFIGS)
 
     def alive_brokers(self) -> Iterator[BrokerRegistration]:
@@ -173,11 +173,11 @@ class MetadataImage:
         return (broker for _, broker in sorted(self.brokers.items()) if not broker.fenced)
 
     def replicas_of(self, broker_id: int) -> Iterable[TopicIdPartition]:
-        """(topic id, partition) of every replica on a broker."""
+        """Return a (topic id, partition) pair for each replica on a broker."""
         return self._replicas_of.get(broker_id, ())
 
     def broker_record_offset(self, broker_id: int) -> int:
-        """The offset of a broker's latest registration record in the metadata log; -1 if there is none."""
+        """Return the offset of a broker's latest registration record in the metadata log, or -1 if there is none."""
         return self._broker_records.get(broker_id, -1)
 
     def partitions(self) -> Iterator[tuple[TopicPartition, PartitionRegistration]]:
@@ -466,9 +466,9 @@ class MetadataImage:
         """Replace this image's contents with the contents of ``other``, and add the differences to ``delta``. ``other`` must not be used
         afterwards.
 
-        The replacement runs incrementally, as the caller advances the returned iterator. Each step compares some partitions and yields how
-        many it compared. This image changes only in the last step, and must not be modified before then. Topics that exist in both images
-        keep their object identity.
+        The work is done in steps, as the caller advances the returned iterator. Each step compares a batch of partitions and yields the
+        number compared. This image is updated only in the last step, and must not be modified before then. If a topic exists in both
+        images, its existing object is reused.
         """
         new_topics: list[TopicImage] = []
         changed: list[tuple[TopicImage, int, PartitionRegistration]] = []
@@ -498,7 +498,7 @@ class MetadataImage:
             self.topics_by_name[topic.name] = topic
         for topic, partition_id, partition in changed:
             topic.partitions[partition_id] = partition
-        # All partitions now match the other image, so its replica index can be reused.
+        # Both images now have the same partitions, so reuse the other image's mapping from brokers to replicas.
         self._replicas_of = other._replicas_of
         for broker_id in changed_keys(self.brokers, other.brokers):
             delta.changed_brokers[broker_id] = self.brokers.get(broker_id)

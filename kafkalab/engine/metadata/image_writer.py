@@ -1,4 +1,4 @@
-"""Converts an image into the records of a snapshot.
+"""Converts a metadata image into snapshot records.
 
 The order is the same as in Kafka. Features come first, starting with metadata.version, which determines how to read the rest. Then come
 brokers, controllers, topics with their partitions, configs, quotas, producer ids, ACLs, SCRAM credentials and delegation tokens.

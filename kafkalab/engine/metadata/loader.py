@@ -63,7 +63,7 @@ class MetadataLoader:
         self.controller = controller
         self._on_leader_change = on_leader_change
         self._publishers: list[MetadataPublisher] = []
-        # The records of an open transaction with their offsets; None outside a transaction.
+        # The buffered records from the open transaction, along with their offsets. None if no transaction is open.
         self._held: list[tuple[MetadataRecord, int]] | None = None
         # Batches that were committed while the metadata publishers were running. This can happen when a publisher appends records.
         self._waiting: deque[Batch] = deque()
@@ -98,7 +98,9 @@ class MetadataLoader:
             self._publishing = False
 
     def handle_snapshot(self, snapshot: CommittedSnapshot) -> Iterator[int]:
-        """Replace the entire image with the contents of a snapshot. The change becomes visible only in the iterator's last step."""
+        """Replace the entire image with the contents of a snapshot. The image is not updated until the last step of the returned
+        iterator.
+        """
         assert not self._publishing, "raft delivers one thing at a time"
         last_offset = snapshot.end_offset - 1
         assert last_offset > self.image.offset, f"a snapshot up to {last_offset} comes after offset {self.image.offset}"

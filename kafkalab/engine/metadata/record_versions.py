@@ -31,7 +31,7 @@ _FROM: Final[Mapping[type[MetadataRecord], tuple[tuple[int, int], ...]]] = Mappi
 
 
 def record_version(kind: type[MetadataRecord], metadata_version: int) -> int:
-    """The newest record version that all nodes of the cluster can read."""
+    """Return the newest record version that every node in the cluster can read."""
     for since, version in _FROM.get(kind, ()):
         if metadata_version >= since:
             return version

@@ -21,14 +21,14 @@ from kafkalab.engine.protocol.metadata_records import (
 _new_tuple = tuple.__new__
 
 QuotaEntityKey = tuple[tuple[str, str | None], ...]
-"""(type, name) of each part of a quota entity, sorted by type; a null name means the default entity."""
+"""Identifies a quota entity as (type, name) pairs, sorted by type. A null name means the default entity."""
 
 ScramKey = tuple[int, str]
-"""(mechanism, user) of a SCRAM credential."""
+"""The (mechanism, user) pair that identifies a SCRAM credential."""
 
 
 class ConfigResource(NamedTuple):
-    """A resource that has configs: a ``CONFIG_…`` type and a name ("" means all brokers)."""
+    """A configurable resource, identified by a ``CONFIG_…`` type and a name. An empty name refers to all brokers."""
 
     type: int
     name: str
@@ -71,7 +71,7 @@ class BrokerRegistration(ByFields):
         return any(directory not in self.cordoned_log_dirs for directory in self.log_dirs)
 
     def has_online_directory(self, directory: uuid.UUID | None) -> bool:
-        """Whether a replica in this directory is online; a replica without a recorded directory counts as online."""
+        """Whether a replica in the given log directory is online. A replica whose directory is unknown is assumed to be online."""
         if directory in self.log_dirs or directory in (None, DIRECTORY_UNASSIGNED, DIRECTORY_MIGRATING):
             return True
         return not self.log_dirs and directory != DIRECTORY_LOST
@@ -100,11 +100,11 @@ class PartitionRegistration(NamedTuple):
     replicas: tuple[int, ...]
     isr: tuple[int, ...]
     leader: int
-    """``NO_LEADER`` (-1) while there is no leader."""
+    """The leader's broker id, or ``NO_LEADER`` (-1) if there is no leader."""
     leader_epoch: int
     """Incremented by every record that sets the leader, even if the leader stays the same."""
     partition_epoch: int
-    """Incremented by every change."""
+    """Incremented whenever the partition's state changes."""
     directories: tuple[uuid.UUID, ...] = ()
     """The log directory of each replica, in the order of ``replicas``."""
     removing_replicas: tuple[int, ...] = ()
@@ -119,7 +119,9 @@ class PartitionRegistration(NamedTuple):
         return bool(self.adding_replicas or self.removing_replicas)
 
     def directory_of(self, broker_id: int) -> uuid.UUID | None:
-        """The log directory of a broker's replica; None if there is no replica or no recorded directory."""
+        """Return the log directory that holds the replica on the given broker. Return None if the broker has no replica or the directory is
+        unknown.
+        """
         if broker_id not in self.replicas:
             return None
         place = self.replicas.index(broker_id)

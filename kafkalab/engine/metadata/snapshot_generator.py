@@ -1,11 +1,11 @@
-"""Writes a metadata snapshot when the log has grown enough, or enough time has passed, since the previous snapshot.
+"""Writes a new metadata snapshot when the log has grown enough since the previous snapshot, or when enough time has passed.
 
 Every node writes its own snapshots. The metadata image is first copied, which is cheap. Its records are then written a few at a time, so
 that other work is not delayed.
 
-Unlike in Kafka, a large number of partition changes also triggers a snapshot. A cluster restart changes each partition up to six times.
-With only Kafka's threshold of 20 MB between snapshots, these changes would accumulate over several restarts, and each startup would have
-more records to replay.
+KafkaLab also writes a snapshot after a large number of partition changes, which Kafka does not. A cluster restart changes each partition up
+to six times. If snapshots were triggered only by Kafka's 20 MB threshold, these changes would accumulate over several restarts, and each
+startup would have more records to replay.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId
 log = logging.getLogger(__name__)
 
 PARTITION_CHANGES_MIN: Final = 2_000
-"""The minimum number of partition changes that triggers a snapshot. Below this number, the changes can be replayed in tens of
-milliseconds.
+"""The minimum number of partition changes needed to trigger a snapshot. Fewer changes than this take only tens of milliseconds to
+replay.
 """
 CHANGES_PER_PARTITION: Final = 5
 """The average number of changes per partition required to trigger a snapshot. At this ratio, a snapshot is much smaller than the log it
@@ -60,7 +60,9 @@ class SnapshotGenerator:
         max_bytes: int,
         max_interval_ms: int,
     ) -> None:
-        """A snapshot is due after ``max_bytes`` of log records or after ``max_interval_ms``. An interval of 0 disables the time trigger."""
+        """A snapshot is written once the log has grown by ``max_bytes`` or ``max_interval_ms`` has elapsed. An interval of 0 disables
+        time-based snapshots.
+        """
         self._loader: Final = loader
         self._target: Final = target
         self._node_id: Final = node_id
@@ -80,7 +82,7 @@ class SnapshotGenerator:
         return self._writer is not None
 
     def stop(self) -> None:
-        """Stop writing, and delete an incomplete snapshot."""
+        """Stop generating snapshots, and delete the partially written snapshot, if any."""
         writer = self._writer
         self.abandon()
         if writer is not None:
@@ -94,7 +96,8 @@ class SnapshotGenerator:
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Handle a change to the image, which may trigger a snapshot."""
         if self._snapshots_read != self._loader.snapshots_read:
-            # This node has just loaded a snapshot from the leader, so reset the triggers for the next local snapshot.
+            # This node has just loaded a snapshot from the leader, so reset the elapsed time and the change count that trigger the next
+            # snapshot.
             self._snapshots_read = self._loader.snapshots_read
             self._last_ms = self._clock.now_ms()
             self._partition_changes = 0

@@ -1,6 +1,6 @@
 """The table of APIs that KafkaLab serves: keys, roles, versions, and the listeners that accept them.
 
-The table drives ApiVersions responses, request validation in the router, and the codec's use of flexible versions
+The table is used to build ApiVersions responses, to validate requests in the router, and to tell the codec which versions are flexible
 (https://kafka.apache.org/protocol#protocol_api_keys).
 """
 
@@ -16,8 +16,8 @@ from kafkalab.engine.protocol.messages import ApiKey as ApiKey
 
 
 class ApiRole(Enum):
-    """The purpose of an API. Request capture, fault injection, auditing and the UI all select APIs by role, so these features automatically
-    support any new API that is assigned a role.
+    """The purpose of an API. Request capture, fault injection, auditing and the UI all select APIs by role, so a new API only needs a role
+    to work with these features.
     """
 
     WRITE = auto()
@@ -33,7 +33,7 @@ class ApiRole(Enum):
     TRANSACTION = auto()
     """Obtains a producer id or manages a transaction."""
     LOOKUP = auto()
-    """Finds brokers or offsets."""
+    """Looks up brokers or offsets."""
     HANDSHAKE = auto()
     REPORT = auto()
     """Sends information about the client itself, such as metrics."""
@@ -193,7 +193,7 @@ PUSHED: Final = (ApiKey.LEADER_AND_ISR, ApiKey.STOP_REPLICA, ApiKey.UPDATE_METAD
 """The requests that the controller sends to brokers in ZooKeeper mode."""
 ONLY_ON_ZOOKEEPER: Final = (*PUSHED, ApiKey.CONTROLLED_SHUTDOWN)
 TO_ELECTED_BROKER: Final = (ApiKey.CONTROLLED_SHUTDOWN, ApiKey.ALTER_PARTITION, ApiKey.ENVELOPE, ApiKey.ALLOCATE_PRODUCER_IDS)
-"""The requests that brokers send to the controller broker in ZooKeeper mode."""
+"""The requests that brokers in ZooKeeper mode send to the broker that is acting as the controller."""
 TO_SHARE_COORDINATOR: Final = tuple(key for key in _TABLE if "SHARE_GROUP_STATE" in key.name)
 """The requests that partition leaders and group coordinators send to a share coordinator."""
 # In ZooKeeper mode, Kafka 3.9 either does not advertise these APIs or rejects every request.

@@ -16,9 +16,9 @@ if TYPE_CHECKING:
 def produce_body(
     topic: str | UUID, batches: Mapping[int, bytes], timeout_ms: int, *, acks: int = -1, transactional_id: str | None = None
 ) -> ProduceRequest.Body:
-    """A Produce request for one topic.
+    """Build a Produce request body for a single topic.
 
-    :param topic: the topic's name up to version 12, and its id from version 13.
+    :param topic: the topic name for versions up to 12, or the topic id for version 13 and later.
     :param batches: the encoded record batch for each partition.
     """
     data: ProduceRequest.TopicData.Body = {"name": topic} if isinstance(topic, str) else {"topic_id": topic}

@@ -3,7 +3,7 @@
 Decoded messages are small objects with kio's field names and plain values. Durations and timestamps are ints in ms, error codes are ints,
 ``records`` are bytes, and the zero UUID is None. Fields that are missing from the decoded version have their default values.
 
-Messages to encode are nested dicts that use the field names of the newest version. As in Kafka's generated classes, a key is ignored if the
+Outgoing messages are nested dicts keyed by the newest version's field names. As in Kafka's generated classes, a key is ignored if the
 target version has no such field, and omitted fields get their defaults. Tests and the simulator reject keys that do not exist in any
 version (see :func:`check_keys`).
 """
@@ -154,8 +154,8 @@ def _flexible_response_header(api_key: int, version: int) -> bool:
 
 @cache
 def _request_parts(api_key: int, version: int) -> tuple[bytes, Writer]:
-    """Return the request header's trailing bytes and the encoder for the request body. In flexible versions, the trailing bytes encode an
-    empty tagged field section. Other versions have no trailing bytes.
+    """Return the bytes that end the request header, and the encoder for the request body. In flexible versions, the header ends with an
+    empty list of tagged fields. In other versions, the returned bytes are empty.
     """
     return b"\x00" if _flexible_request(api_key, version) else b"", _request_writer(api_key, version)
 
@@ -169,7 +169,7 @@ def _response_parts(api_key: int, version: int) -> tuple[struct.Struct, Writer]:
 
 
 def read_request_header(frame: bytes, offset: int = 0) -> RequestHeader:
-    """Decode the header of a request frame that has no size prefix. Unknown API keys and versions are accepted.
+    """Decode the header from a request frame whose size prefix has been removed. Unknown API keys and versions are accepted.
 
     :raises DecodeError: if the header is truncated.
     """
@@ -183,8 +183,8 @@ def read_request_header(frame: bytes, offset: int = 0) -> RequestHeader:
             client_id = frame[pos : pos + n].decode()
             pos += n
         spec = API_SPECS.get(api_key)
-        # Read the tagged header fields only for supported versions. A client may send a newer ApiVersions request, whose tagged header
-        # fields and body are not decoded.
+        # Parse the header's tagged fields only if the version is supported. A client may send ApiVersions in a newer version than the
+        # broker knows, in which case the rest of the request is not decoded.
         if spec is not None and spec.flexible_from <= version <= spec.max_version:
             pos = pos + 1 if frame[pos] == 0 else skip_tags(frame, pos)
         return RequestHeader(api_key, version, correlation_id, client_id, pos)

@@ -1,7 +1,7 @@
 """Compiles message layouts into reader (decoder) and writer (encoder) functions, one per message and version.
 
-The generated readers check every length against the remaining bytes before they allocate memory. The reader in the kio library trusts an
-array's declared length instead, so an invalid length can crash the process.
+The generated readers check that each length field fits within the remaining bytes before they allocate memory. By contrast, the kio library
+trusts an array's declared length, so an invalid length can crash the process.
 """
 
 from __future__ import annotations
@@ -68,15 +68,15 @@ class _Source:
 
 @cache
 def _code_of(source: str) -> CodeType:
-    """Compile generated source code, and cache the result. Messages and versions share structures, so a quarter of the functions generated
-    at startup are duplicates.
+    """Compile generated source code and cache the result. A quarter of the functions generated at startup are duplicates, because the same
+    structures appear in different messages and versions.
     """
     return compile(source, "<string>", "exec")
 
 
 def _runs(declared: Sequence[FieldLayout]) -> Iterator[tuple[str, list[FieldLayout]]]:
-    """Group adjacent fixed-size fields so that one ``struct`` call handles each group. Other fields are yielded with an empty format
-    string.
+    """Group adjacent fixed-size fields so that each group can be packed or unpacked in a single ``struct`` call. Other fields are yielded
+    with an empty format string.
     """
     for is_fixed, group in groupby(declared, key=lambda field: field.fixed is not None):
         run = list(group)
@@ -286,7 +286,7 @@ def _write_field(source: _Source, depth: int, field: FieldLayout, value: str, *,
 
 
 def _value_of(source: _Source, layout: Layout, field: FieldLayout) -> str:
-    """The source expression for the value of a field."""
+    """Generate a Python expression that evaluates to the field's value."""
     if layout.is_record:
         return f"body.{field.name}"
     default = source.bind("default", field.default) if isinstance(field.default, dict) else repr(field.default)
@@ -324,7 +324,7 @@ def compile_writer(layout: Layout) -> Writer:
     for letters, run in _runs(regular):
         if letters:
             if not has_end and run[-1] is regular[-1]:
-                # The tagged field count is zero, so it can be written as a struct padding byte.
+                # There are no tagged fields, so their count is a single zero byte. Write it by adding a pad byte to the struct format.
                 letters += "x"
                 has_end = True
             pack = source.bind("pack", struct.Struct(letters).pack)

@@ -1,4 +1,4 @@
-"""Detects misspelled field names in the dicts of outgoing messages. The encoder would otherwise ignore those keys silently.
+"""Detects misspelled field names in outgoing messages. The encoder would otherwise ignore those fields silently.
 
 The check needs an extra pass over all keys, so it runs only in tests and the simulator.
 """
@@ -25,7 +25,7 @@ class _KeyChecker:
         self._path = path
         self._plain_keys: set[str] = set()
         self._nested: dict[str, tuple[_KeyChecker, bool]] = {}
-        """Maps each key with a nested structure to (its checker, whether the value is an array)."""
+        """For each field that holds a nested structure, stores the checker for that structure and whether the field is an array."""
 
     def check(self, body: Mapping[str, Any]) -> None:
         for key in body:

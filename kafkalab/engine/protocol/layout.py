@@ -55,7 +55,7 @@ class FieldLayout:
     keeps_zero_id: bool = False
     """Whether to decode an all-zero UUID as a UUID object rather than None. This is False for requests and responses."""
     is_view: bool = False
-    """Whether bytes are decoded as a view of the message instead of a copy."""
+    """Whether a bytes field is decoded as a view into the message buffer instead of being copied."""
 
     @property
     def kafka_name(self) -> str:
@@ -72,11 +72,11 @@ class FieldLayout:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Layout:
-    """The layout of a message in one version."""
+    """The layout of a specific version of a message."""
 
     name: str
     is_flexible: bool
-    """Whether lengths are varints and tagged fields may follow (KIP-482)."""
+    """Whether this version uses the flexible encoding, which has varint lengths and supports tagged fields (KIP-482)."""
     fields: tuple[FieldLayout, ...]
     make: Callable[..., Any]
     """The factory for decoded objects. For a record class, it takes the field values as keyword arguments. For a kio message, it returns an
@@ -117,8 +117,8 @@ def layout_of_schema(schema: Schema, newest: Schema | None = None) -> Layout:
 
 
 def _class_for(name: str, declared: tuple[FieldLayout, ...], newest: Schema | None) -> Callable[..., Any]:
-    """Create the class for decoded messages of one version, with a slot for each field. Fields that exist in the newest version but not in
-    this version become class constants.
+    """Create the class that represents one version of a decoded message, with a slot for each field. Fields that exist in the newest
+    version but not in this one become class constants.
     """
     names = [member.name for member in declared]
 
@@ -219,7 +219,8 @@ def kafka_field(
 ) -> Any:
     """Declare a field of a record class.
 
-    :param kafka_type: the wire type, prefixed with ``[]`` for an array. ``entity`` denotes a nested message whose class is ``of``.
+    :param kafka_type: the wire type, prefixed with ``[]`` for an array. For a nested message, use ``entity`` and pass the message class as
+        ``of``.
     :param since: the first version that contains the field. ``until`` is the last version.
     :param nullable: whether the field can be null. A null id is encoded as the zero UUID.
     """
@@ -228,7 +229,7 @@ def kafka_field(
 
 
 def layout_of_record(record: Schema, version: int, *, is_flexible: bool = True) -> Layout:
-    """The layout of a record class in one version."""
+    """Return the layout for the given version of a record class."""
     return _layout_of_record(record, version, is_flexible)
 
 

@@ -3,12 +3,15 @@
 The types are in ``messages.pyi``, which is generated from the schemas. They do not exist at run time, so import them under
 ``TYPE_CHECKING``:
 
-- ``MetadataResponse`` is a decoded message, with attributes. ``MetadataResponse.Body`` is the dict to encode.
-- A nested structure is named after its field, in the singular: ``MetadataResponse.Topic``, ``MetadataResponse.Topic.Body``.
+- ``MetadataResponse`` is the type of a decoded message, whose fields are attributes. ``MetadataResponse.Body`` is the type of the dict
+  passed to the encoder.
+- A nested structure is named after the singular form of its field name, as in ``MetadataResponse.Topic`` and
+  ``MetadataResponse.Topic.Body``.
 - Each API key has the type ``Api[request body, decoded response]``. If a function takes ``api_key: Api[BodyT, DecodedT]`` and
   ``body: BodyFor[BodyT]``, the type checker verifies that each call passes the right body for its API.
 
-Each type declares the fields of all versions. At run time, a decoded message does not have fields that were removed in an earlier version.
+Each type declares the fields from every version of the message. At run time, however, a field that has been removed from the protocol is
+present only if the decoded version still has it.
 """
 
 from __future__ import annotations

@@ -52,7 +52,7 @@ POST_MIGRATION: Final = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerEndpoint(ByFields):
-    """A listener of a broker or controller."""
+    """A listener endpoint on a broker or controller."""
 
     name: str = _f("string")
     host: str = _f("string")
@@ -62,7 +62,7 @@ class BrokerEndpoint(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class FeatureRange(ByFields):
-    """The levels of a feature that a node supports."""
+    """The range of levels that a node supports for a feature."""
 
     name: str = _f("string")
     min_supported_version: int = _f("int16")
@@ -71,7 +71,7 @@ class FeatureRange(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class QuotaEntity(ByFields):
-    """One part of the entity that a quota applies to; a null name means the default entity."""
+    """One component of a quota entity, such as a user or client id. A null name means the default entity."""
 
     entity_type: str = _f("string")
     entity_name: str | None = _f("string", nullable=True)
@@ -261,7 +261,7 @@ class ProducerIdsRecord(MetadataRecord):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerRegistrationChangeRecord(MetadataRecord):
-    """Changed fields of a broker's registration; ``fenced`` is 1 to fence, -1 to unfence, 0 for no change."""
+    """Updates a broker's registration. ``fenced`` is 1 to fence the broker, -1 to unfence it, or 0 for no change."""
 
     KEY = 17
     VERSION = 3
@@ -420,11 +420,11 @@ _HEAD_BYTES: Final = 3
 RECORDS_KEPT: Final = 8192
 """The maximum number of decoded records to cache. A full cache uses about 6 MB."""
 _READERS: Final[dict[bytes, Reader]] = {}
-"""Cached readers, keyed by the three-byte prefix of frame version, key and version."""
+"""Cached decoder functions, keyed by the record's three-byte prefix (frame version, record type and record version)."""
 
 
 def encode_record(record: MetadataRecord, version: int | None = None) -> bytes:
-    """Encode a record's value, in its newest version by default."""
+    """Encode a record's value. The newest record version is used by default."""
     wanted = record.VERSION if version is None else version
     assert 0 <= wanted <= record.VERSION, f"{type(record).__name__} has no version {wanted}"
     out: list[Any] = [uvarint(FRAME_VERSION), uvarint(record.KEY), uvarint(wanted)]

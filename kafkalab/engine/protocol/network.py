@@ -26,6 +26,7 @@ class Network(Protocol):
     ) -> None:
         """Send a request. ``on_response`` is called exactly once, and never from within this call.
 
-        The callback receives the decoded response, or None if the node was unreachable, timed out or closed the connection. Requests to the
-        same node are sent and completed in call order. If ``version`` is None, the highest supported version is used.
+        The callback receives the decoded response, or None if the node was unreachable, the request timed out or the connection was closed.
+        Requests to the same node are sent and completed in the order in which they were submitted. If ``version`` is None, the highest
+        supported version is used.
         """

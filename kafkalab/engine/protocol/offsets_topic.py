@@ -27,14 +27,14 @@ from kafkalab.engine.protocol.record_parts import RecordKey, RecordTypes, Record
 
 @dataclass(frozen=True, slots=True, eq=False, repr=False)
 class GroupRecordKey(RecordKey):
-    """The key of a group's record."""
+    """The key for a record that belongs to a group."""
 
     group_id: str = _f("string")
 
 
 @dataclass(frozen=True, slots=True, eq=False, repr=False)
 class GroupMemberRecordKey(RecordKey):
-    """The key of a group member's record."""
+    """The key for a record that belongs to a group member."""
 
     group_id: str = _f("string")
     member_id: str = _f("string")
@@ -80,7 +80,7 @@ class OffsetCommitValue(RecordValue):
 
 @dataclass(frozen=True, slots=True, eq=False, repr=False)
 class GroupMetadataKey(RecordKey):
-    """The key of a classic group's metadata."""
+    """The record key for a classic group's metadata."""
 
     TYPE = 2
     group: str = _f("string")
@@ -102,7 +102,7 @@ class MemberMetadata(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class GroupMetadataValue(RecordValue):
-    """A generation of a classic group: its protocol, and the assignment of each member."""
+    """A classic group's metadata for one generation, including the protocol and each member's assignment."""
 
     VERSION = 4
     FLEXIBLE_SINCE = 4
@@ -124,7 +124,7 @@ class GroupMetadataValue(RecordValue):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TopicPartitions(ByFields):
-    """Partitions of a topic."""
+    """A list of partitions in a single topic."""
 
     topic_id: uuid.UUID = _f("uuid")
     partitions: tuple[int, ...] = _f("[]int32", ())
@@ -132,7 +132,7 @@ class TopicPartitions(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class EpochedPartitions(ByFields):
-    """Partitions of a topic, with the member epochs in which they were assigned."""
+    """A list of partitions in a single topic, along with the member epoch at which each partition was assigned."""
 
     topic_id: uuid.UUID = _f("uuid")
     partitions: tuple[int, ...] = _f("[]int32", ())
@@ -189,7 +189,7 @@ class ConsumerGroupPartitionMetadataKey(GroupRecordKey):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class PartitionRacks(ByFields):
-    """The racks of a partition's replicas."""
+    """The racks that host a partition's replicas."""
 
     partition: int = _f("int32")
     racks: tuple[str, ...] = _f("[]string", ())
@@ -414,7 +414,7 @@ class StreamsGroupMetadataKey(GroupRecordKey):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class StreamsGroupMetadataValue(RecordValue):
-    """A streams group's epoch and the inputs of its last assignment."""
+    """A streams group's epoch, and the inputs used to compute its latest assignment."""
 
     epoch: int = _f("int32")
     metadata_hash: int = _f("int64")
@@ -461,7 +461,7 @@ class StreamsGroupTargetAssignmentMetadataKey(GroupRecordKey):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class Tasks(ByFields):
-    """Tasks of one subtopology."""
+    """A list of tasks in a single subtopology."""
 
     subtopology_id: str = _f("string")
     partitions: tuple[int, ...] = _f("[]int32", ())
@@ -469,7 +469,7 @@ class Tasks(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class EpochedTasks(ByFields):
-    """Tasks of one subtopology, with the member epochs in which they were assigned."""
+    """A list of tasks in a single subtopology, along with the member epoch at which each task was assigned."""
 
     subtopology_id: str = _f("string")
     partitions: tuple[int, ...] = _f("[]int32", ())
@@ -523,7 +523,7 @@ class StreamsGroupTopologyKey(GroupRecordKey):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class InternalTopic(ByFields):
-    """An internal topic of the topology."""
+    """An internal topic used by a Kafka Streams topology."""
 
     name: str = _f("string")
     partitions: int = _f("int32")
@@ -542,7 +542,7 @@ class CopartitionGroup(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class Subtopology(ByFields):
-    """A connected part of the topology."""
+    """A connected subgraph of a Kafka Streams topology."""
 
     subtopology_id: str = _f("string")
     source_topics: tuple[str, ...] = _f("[]string", ())

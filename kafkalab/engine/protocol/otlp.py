@@ -17,12 +17,12 @@ from kafkalab.engine.telemetry.levels import ClientMetric
 METRICS_READ_MAX: Final = 256
 """The maximum number of metrics to read from one PushTelemetry request. Additional metrics are ignored."""
 FIELDS_READ_MAX: Final = 20_000
-"""The maximum number of protobuf fields to parse per message. A limit is needed because parsing each field blocks the broker for a few
-microseconds. The limit is twice the number of fields needed for ``METRICS_READ_MAX`` metrics.
+"""The maximum number of protobuf fields to parse per message. A limit is needed because parsing blocks the broker for a few microseconds
+per field. The value is twice what it takes to hold ``METRICS_READ_MAX`` metrics.
 """
 LABELS_READ_MAX: Final = 8
 TEXT_LENGTH_MAX: Final = 200
-"""Longer names and labels are truncated."""
+"""The maximum length of a metric name or label. Longer strings are truncated."""
 
 _DELTA: Final = 1
 _DOUBLE: Final = struct.Struct("<d")
@@ -113,5 +113,5 @@ class _MetricsReader:
 
 
 def _text(data: memoryview) -> str:
-    # Decode only as many bytes as the length limit can require. A UTF-8 character takes at most four bytes.
+    # A UTF-8 character takes at most four bytes, so there is no need to decode more than 4 * TEXT_LENGTH_MAX bytes.
     return bytes(data[: 4 * TEXT_LENGTH_MAX]).decode(errors="replace")[:TEXT_LENGTH_MAX]

@@ -30,10 +30,10 @@ def uvarint(value: int) -> bytes:
 
 
 def read_uvarint(data: bytes, pos: int) -> tuple[int, int]:
-    """Decode an unsigned varint of at most five bytes; returns the number and the position after it.
+    """Decode an unsigned varint of at most five bytes. Return its value and the position of the next byte.
 
-    :raises DecodeError: when it has more than five bytes or is out of range.
-    :raises IndexError: when the data ends within the varint.
+    :raises DecodeError: if the varint is longer than five bytes or its value is out of range.
+    :raises IndexError: if the data ends in the middle of the varint.
     """
     value = data[pos]
     pos += 1

@@ -43,7 +43,7 @@ from kafkalab.engine.protocol.record_parts import (
 from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
 
 Json = Any
-"""Dicts, lists, strings, numbers, booleans and None."""
+"""A JSON value: a dict, list, string, number, boolean or None."""
 
 LEADER_CHANGE: Final = (LeaderChangeV0, LeaderChangeV1)
 SNAPSHOT_HEADER: Final = (SnapshotHeaderRecord,)

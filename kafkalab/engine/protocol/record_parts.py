@@ -104,7 +104,7 @@ def record_type_of(key: bytes | None) -> int:
 def decode_key(types: RecordTypes, key: bytes | None) -> RecordKey:
     """Decode a record's key.
 
-    :raises UnknownRecordType: when ``types`` does not contain its type.
+    :raises UnknownRecordType: if the key's record type is not in ``types``.
     :raises DecodeError: when the bytes are not a valid key.
     """
     record_type = record_type_of(key)

@@ -10,8 +10,8 @@ _Result = TypeVar("_Result")
 
 
 class ReusedArray(list[_Item]):
-    """An array of nested messages that is reused in many outgoing messages. The array caches its encoded bytes for each version and the
-    error codes it contains, so it must not be modified.
+    """An array of nested messages that is reused in many outgoing messages. It must not be modified, because it caches both its error codes
+    and its encoded form for each version.
     """
 
     __slots__ = ("_derived",)

@@ -151,7 +151,8 @@ _RESPONSES: Final[Mapping[tuple[int, int], _Change]] = {
 
 _NOT_FLEXIBLE: Final = _without()
 _NO_THROTTLE_TIME: Final = _without("throttle_time")
-# How each removed version differs from the next version. Versions that are not listed have the same fields as the next version.
+# For each API version that Kafka 4.0 removed, describes how its schema differs from the following version. Versions that are not listed
+# have the same fields as the following version.
 _REMOVED_REQUESTS: Final[Mapping[tuple[int, int], Sequence[_Change]]] = {
     (ApiKey.PRODUCE, 2): [_without("transactional_id")],
     (ApiKey.FETCH, 3): [_without("isolation_level")],

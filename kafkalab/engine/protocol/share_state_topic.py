@@ -1,4 +1,4 @@
-"""The records of ``__share_group_state``: the delivery state of partitions in share groups."""
+"""The ``__share_group_state`` record types, which store each share group's delivery state for each partition."""
 
 # kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
@@ -16,7 +16,7 @@ from kafkalab.engine.protocol.record_parts import RecordKey, RecordTypes, Record
 
 @dataclass(frozen=True, slots=True)
 class SharePartitionKey(RecordKey):
-    """The key of a share group's state for a partition."""
+    """The record key for a share group's state in one partition."""
 
     group_id: str = _f("string")
     topic_id: uuid.UUID = _f("uuid")

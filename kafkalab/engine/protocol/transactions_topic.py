@@ -1,4 +1,4 @@
-"""The records of ``__transaction_state``: the state of each transactional id."""
+"""The ``__transaction_state`` record types, which store the state for each transactional id."""
 
 # kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 
@@ -15,7 +15,7 @@ from kafkalab.engine.protocol.record_parts import RecordKey, RecordTypes, Record
 
 @dataclass(frozen=True, slots=True, eq=False, repr=False)
 class TransactionLogKey(RecordKey):
-    """The key of a transactional id's state."""
+    """The record key for a transactional id's state."""
 
     TYPE = 0
     transactional_id: str = _f("string")
@@ -23,7 +23,7 @@ class TransactionLogKey(RecordKey):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TransactionPartitions(ByFields):
-    """Partitions of a topic that belong to the transaction."""
+    """The partitions in one topic that are part of the transaction."""
 
     topic: str = _f("string")
     partition_ids: tuple[int, ...] = _f("[]int32", ())

@@ -24,7 +24,7 @@ BOOTSTRAP_ID_FIRST: Final = -2
 
 
 class AddressBook:
-    """The node addresses that one quorum member knows."""
+    """A quorum member's view of the other nodes' addresses."""
 
     def __init__(
         self,
@@ -58,7 +58,9 @@ class AddressBook:
         self._joining = {}
 
     def of(self, node_id: int, leader_id: int) -> Address | None:
-        """The address of a member, from the current leader's announcement, the voter set or the bootstrap servers."""
+        """Look up a member's address. The possible sources are the address announced by the current leader, the voter set and the bootstrap
+        servers.
+        """
         announced = self._announced_leader
         if announced is not None and announced[0] == node_id == leader_id:
             return announced[1]

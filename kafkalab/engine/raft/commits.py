@@ -20,9 +20,13 @@ from kafkalab.engine.raft.snapshot_records import CorruptMetadataSnapshot, Snaps
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 
 RECORDS_PER_TURN_MAX: Final = 256
-"""The soft limit on records delivered per event loop iteration, which is about 5 ms of work. Small quorums never reach the limit."""
+"""The soft limit on the number of records delivered in one event loop iteration. It corresponds to about 5 ms of work, and is never reached
+in small quorums.
+"""
 READ_BYTES_MAX: Final = 16_384
-"""The number of bytes to read per delivery step. A larger batch is still delivered in one step, because batches are applied atomically."""
+"""The number of bytes to read from the log at a time when delivering committed records. A larger batch is still delivered whole, because
+batches are applied atomically.
+"""
 
 
 class CommitFeed:
@@ -37,7 +41,7 @@ class CommitFeed:
         on_delivered: Callable[[], None],
         on_fatal: Callable[[str], None],
     ) -> None:
-        """:param on_delivered: called after each round of delivery to the listener.
+        """:param on_delivered: called each time a group of committed records has been delivered to the listener.
         :param on_fatal: called with the reason if committed records cannot be read.
         """
         self._on_delivered = on_delivered
@@ -49,7 +53,7 @@ class CommitFeed:
         self._has_begun = False
         self._high_watermark = -1
         self._waiting: deque[tuple[int, Callable[[bool], None]]] = deque()
-        # The snapshot that the listener is currently loading, and the iterator that continues the load.
+        # The snapshot that the listener is currently loading, and the iterator that loads it step by step.
         self._loading: tuple[SnapshotReader, Iterator[int]] | None = None
         # The timer that delivers more committed records on a later event loop iteration.
         self._next_turn = Alarm(clock)
@@ -64,8 +68,8 @@ class CommitFeed:
         self._waiting.append((last_offset, on_commit))
 
     def advance(self, high_watermark: int) -> None:
-        """Advance the high watermark and deliver the newly committed records. A delivery that is already running or scheduled will pick up
-        the new records.
+        """Advance the high watermark and deliver the newly committed records to the listener. If delivery is already in progress or
+        scheduled, it will include the new records.
         """
         assert high_watermark >= self._high_watermark, "what is committed stays committed"
         self._high_watermark = high_watermark
@@ -95,8 +99,8 @@ class CommitFeed:
         """Deliver the next few committed records to the Raft listener, and return how many were delivered."""
         loading = self._loading
         if loading is None or not self._log.has_snapshot(loading[0].snapshot_id):
-            # If the snapshot was deleted while it was loading, start over with a newer snapshot. One must exist, because a snapshot is
-            # deleted only after the log start offset has passed it.
+            # If the snapshot was deleted while it was being loaded, start over with a newer one. A newer snapshot must exist, because a
+            # snapshot is deleted only after the log start offset has moved past it.
             self._loading = None
             snapshot = self._snapshot_to_load()
             self._has_begun = True

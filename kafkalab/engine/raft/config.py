@@ -27,15 +27,15 @@ class RaftConfig:
     boot_election_wait_ms: int = 60
     """How long a newly started member waits for a leader before it starts an election. The wait doubles with each attempt.
 
-    It can safely be much shorter than the election timeout, because an election starts with a pre-vote, which does not disrupt a healthy
-    quorum.
+    This wait can safely be much shorter than the election timeout, because an election starts with a pre-vote, which does not disrupt a
+    healthy quorum.
     """
     listener_name: str = "CONTROLLER"
     auto_join: bool = False
-    """Whether an observer controller automatically asks to join the voter set (KIP-1186)."""
+    """Whether a controller that is only an observer automatically asks to become a voter (KIP-1186)."""
 
     def retry_delay_ms(self, attempt: int, longest_ms: float) -> float:
-        """The delay before a request is retried; ``attempt`` counts from 0."""
+        """Return the delay before retrying a request. ``attempt`` is zero-based."""
         return min(longest_ms, self.retry_backoff_ms * 2.0 ** min(attempt, 8))
 
     @classmethod

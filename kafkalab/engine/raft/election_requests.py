@@ -1,8 +1,8 @@
 """Handles Vote, BeginQuorumEpoch and EndQuorumEpoch requests from other members.
 
-Every member responds to vote requests, even if its own voter set includes neither itself nor the candidate. The reason is that the local
-voter set may be outdated. The voters may have been changed by a record that this member has not fetched yet (KIP-853), or by a config
-change that takes effect only on restart.
+A member always responds to vote requests, even if neither it nor the candidate appears in its local voter set, because that set may be out
+of date. The voters may have been changed by a record that this member has not fetched yet (KIP-853), or by a config change that takes
+effect only on restart.
 """
 
 from __future__ import annotations
@@ -124,16 +124,15 @@ class ElectionRequests:
             is_pre_vote=is_pre_vote,
         )
         if is_granted and not is_pre_vote and quorum.state.voted_id is None:
-            # The transition persists the vote, which must be on disk before the response is sent.
+            # The state transition writes the vote to disk, which must happen before the response is sent.
             quorum.transition_to_unattached(
                 epoch, translatable("this node voted for controller {node_id}").format(node_id=candidate.id), voted=candidate
             )
         self._reporter.vote_answered(candidate.id, epoch, is_granted=is_granted, is_pre_vote=is_pre_vote)
         state = quorum.state
         if not is_granted and is_pre_vote and isinstance(state, ProspectiveState) and candidate.id in state.rejected:
-            # Resend this member's pre-vote request to the sender. The sender rejected the earlier request while it was still following a
-            # leader. It has since started its own pre-vote, so it no longer has a leader. The sender's log is behind the local log, so the
-            # sender will now grant the request.
+            # Ask the sender for its pre-vote again. It rejected our earlier request because it was still following a leader, but its own
+            # pre-vote request shows that it has since lost that leader. Its log is behind ours, so it will now grant the request.
             self._elections.request_vote(state, candidate.id)
         return self._vote(Errors.NONE, is_granted=is_granted)
 
@@ -171,7 +170,8 @@ class ElectionRequests:
         error = self._handle_leader_claim(request, translatable("controller {node_id} was the leader"))
         state = self._quorum.state
         if error is Errors.NONE and isinstance(state, FollowerState) and self._quorum.can_start_election:
-            # A leader that has resigned never leads the same epoch again, so this member is now free to vote for other candidates.
+            # A leader that has resigned can never become the leader again in the same epoch, so this member is now free to vote for other
+            # candidates.
             state.has_fetched = False
             candidates = [VoterKey.of(voter.candidate_id, voter.candidate_directory_id) for voter in partition.preferred_candidates]
             candidates = candidates or [VoterKey(voter_id) for voter_id in getattr(partition, "preferred_successors", ())]
@@ -186,7 +186,8 @@ class ElectionRequests:
     def _succession_backoff_ms(self, candidates: Sequence[VoterKey]) -> float:
         """Return the delay before starting an election after the leader resigns.
 
-        The first preferred successor starts immediately. The remaining successors act as fallbacks and wait progressively longer.
+        The leader's most preferred successor starts an election immediately. The other successors act as fallbacks, and wait progressively
+        longer.
         """
         longest_ms = self._config.election_backoff_max_ms
         for position, candidate in enumerate(candidates):

@@ -57,8 +57,8 @@ class Elections:
     # --- deadlines -----------------------------------------------------------------------------
 
     def begin(self, state: State) -> None:
-        """Start the timeout for a new Follower, Unattached or Resigned state. The Prospective and Candidate states get their timers when
-        the election starts.
+        """Start the timer after a transition to the Follower, Unattached or Resigned state. For the Prospective and Candidate states, the
+        timer is started along with the election.
         """
         if isinstance(state, FollowerState):
             self._watch_leader(state)
@@ -86,7 +86,7 @@ class Elections:
         self._timers.add(timer)
 
     def _watch_leader(self, state: FollowerState) -> None:
-        """Start an election if the leader does not respond for too long. Each response extends the deadline."""
+        """Start an election if the leader has not responded by the deadline. Each response extends the deadline."""
         if not self._quorum.can_start_election:
             return
         if state.deadline_ms > self._clock.now_ms():
@@ -114,7 +114,7 @@ class Elections:
         self._schedule_at(self._clock.now_ms() + backoff_ms, lambda: self.start_election(cause, is_successor=is_successor))
 
     def start_election(self, cause: str, *, retries: int = 0, is_successor: bool = False) -> None:
-        """Start an election with a pre-vote. The preferred successor of the old leader skips the pre-vote."""
+        """Start an election. It begins with a pre-vote, unless this member is the previous leader's preferred successor."""
         self._timeouts.handle_election_started()
         state = self._quorum.transition_to_prospective(cause, retries=retries)
         if state.is_won or is_successor:
@@ -189,7 +189,7 @@ class Elections:
         partition = partitions[0] if len(partitions) == 1 else None
         if response is not None and Errors.UNSUPPORTED_VERSION in (response.error_code, partition.error_code if partition else 0):
             if self._quorum.state is state and isinstance(state, ProspectiveState):
-                # The voter is too old to support pre-votes, so go straight to the real election.
+                # The voter runs an older version that does not support pre-votes, so go straight to the real election.
                 self._become_candidate(state, translatable("a voter does not support pre-votes"))
             return
         if partition is None or response is None or response.error_code != Errors.NONE:
@@ -205,7 +205,7 @@ class Elections:
         if self._quorum.state is not state:
             return
         if partition.error_code != Errors.NONE or partition.leader_epoch < state.epoch:
-            # Retry after an error, or after a response for an older epoch, which does not count as a vote.
+            # An error or a response from an older epoch does not count as a vote, so retry the request.
             self._retry(state, voter_id, attempt)
             return
         state.record(voter_id, granted=partition.vote_granted)

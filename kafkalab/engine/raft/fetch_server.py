@@ -1,8 +1,7 @@
 """The leader side of Raft replication: serves fetches and uses them to track each replica's progress.
 
-A node that is not the leader responds with the leader's id. The leader responds immediately if it has something to report: new records, a
-diverging epoch, a snapshot that the replica needs, or a higher high watermark. Otherwise the fetch is delayed until there is something to
-report.
+If this node is not the leader, it responds with the leader's id. The leader responds immediately if it has new records or a higher high
+watermark, or if the replica has diverged or needs a snapshot. Otherwise it holds the fetch until there is something to send.
 """
 
 from __future__ import annotations
@@ -70,8 +69,8 @@ class FetchServer:
             respond(self._answer(Errors.NONE, diverging=diverging))
             return
         if self._update_progress(state, request, partition):
-            # Committing may advance the high watermark and complete the delayed fetches. The current fetch has not been delayed yet, so it
-            # is handled separately below.
+            # This call may advance the high watermark and complete the fetches in the purgatory. The current fetch is not in the purgatory
+            # yet, so it is handled separately below.
             self._quorum.maybe_commit()
             if self._quorum.state is not state:
                 respond(self._answer(self._refusal(request, partition)))
@@ -79,7 +78,7 @@ class FetchServer:
         fetch = DelayedFetch(
             offset=partition.fetch_offset,
             high_watermark=partition.high_watermark,
-            # Use the request-level limit, because Kafka's followers set the partition limit to 0.
+            # Use the size limit for the whole request, because Kafka's followers set the per-partition limit to 0.
             max_bytes=max(0, min(request.max_bytes, self._config.fetch_max_bytes)),
             respond=respond,
         )
@@ -110,7 +109,8 @@ class FetchServer:
     def _response_if_ready(self, fetch: DelayedFetch) -> FetchResponse.Body | None:
         """Build the response to a validated fetch, or return None if there is nothing new to send."""
         if fetch.offset < self._log.log_start_offset:
-            # The start of the log was deleted while the fetch was waiting. This can only affect a replica that is far behind.
+            # The requested records were deleted from the start of the log while the fetch was waiting. This can only happen to a replica
+            # that is far behind.
             return self._answer(Errors.NONE)
         if fetch.offset < self._log.log_end_offset:
             return self._answer(Errors.NONE, records=self._log.read(fetch.offset, fetch.max_bytes))

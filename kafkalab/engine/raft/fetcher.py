@@ -1,7 +1,7 @@
 """The follower side of Raft replication: fetch, validate, append, flush and repeat.
 
-One request is in flight at a time. A follower fetches from its leader. A member with no known leader, or an observer whose leader does not
-respond, fetches from any voter and learns the leader from the response.
+Only one request is in flight at a time. A follower fetches from its leader. A member that does not know the leader fetches from any voter,
+whose response identifies the leader. An observer does the same when its leader stops responding.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ RETRY_BACKOFF_MAX_MS: Final = 200.0
 
 
 class Fetcher:
-    """The fetch loop. Responses to requests from before the last ``restart`` or ``stop`` are ignored."""
+    """Runs the fetch loop. A response is ignored if its request was sent before the last call to ``restart`` or ``stop``."""
 
     def __init__(
         self,
@@ -93,7 +93,7 @@ class Fetcher:
         logged only once.
         """
         self._silent_id = -1
-        """The node whose last fetch timed out."""
+        """The id of the node that most recently failed to respond to a fetch request in time, or -1 if it has responded since."""
         self._retry = Alarm(clock)
         self._snapshots = SnapshotFetcher(
             quorum,
@@ -131,9 +131,9 @@ class Fetcher:
 
     def _send(self) -> None:
         if self._quorum.is_voter or self._can_become_voter:
-            # Flush before the next fetch, because the leader treats that fetch as an acknowledgement that the records are on disk.
-            # Observers that may become voters must flush too. The leader can start counting such a node as a voter before the node learns
-            # of its promotion.
+            # Flush before the next fetch, because the leader treats that fetch as an acknowledgement that the records are on disk. This
+            # also applies to observers that may become voters, because the leader can start counting a node as a voter before the node
+            # learns that it has been promoted.
             self._log.flush(partial(self._handle_flushed, self._generation))
         else:
             self._send_fetch()
@@ -256,7 +256,8 @@ class Fetcher:
         if not partition.records:
             return True
         try:
-            # Drop batches from a later epoch. A different leader wrote them after the request was sent (KAFKA-18723).
+            # Drop batches from a later epoch, because they were written by a different leader after the fetch request was sent
+            # (KAFKA-18723).
             data = bytes(before_epoch_after(partition.records, self._quorum.epoch))
             self._check_contiguous(data)
             self._log.append_as_follower(data)
@@ -292,8 +293,8 @@ class Fetcher:
         if to_offset >= from_offset:
             return False
         if to_offset < self._quorum.high_watermark:
-            # A truncation below the high watermark means that this node or the leader has lost committed records. Do not truncate, because
-            # that would make the loss permanent.
+            # If the logs diverge below the high watermark, either this node or the leader has lost committed records. Do not truncate,
+            # because that would make the loss permanent.
             text = translatable(
                 "controller {leader_id} (the leader in epoch {epoch}) requested truncating the metadata log to offset {offset}, which is "
                 "below the high watermark {high_watermark}"

@@ -7,7 +7,7 @@ from typing import NamedTuple, Protocol
 
 
 class CommittedBatch(NamedTuple):
-    """A committed batch of the metadata log."""
+    """A committed batch from the metadata log."""
 
     base_offset: int
     epoch: int
@@ -20,7 +20,7 @@ class CommittedBatch(NamedTuple):
 
 
 class CommittedSnapshot(Protocol):
-    """The complete state of the metadata at an offset."""
+    """A snapshot of all cluster metadata as of a given offset."""
 
     @property
     def end_offset(self) -> int:
@@ -38,7 +38,7 @@ class CommittedSnapshot(Protocol):
 
 
 class RaftListener(Protocol):
-    """The state machine that applies the log."""
+    """The state machine to which committed log records are applied."""
 
     def handle_commit(self, batches: list[CommittedBatch]) -> None:
         """Apply batches in log order. Each batch is delivered exactly once, including batches found on disk at startup."""
@@ -46,9 +46,9 @@ class RaftListener(Protocol):
     def handle_snapshot(self, snapshot: CommittedSnapshot) -> Iterator[int]:
         """Load a snapshot. Called when the log no longer contains the records that the listener needs.
 
-        The caller advances the returned iterator. Each step applies part of the snapshot and yields the number of records applied. The new
-        state must become visible only after the last step. No batches are delivered during the load, but the load may be abandoned in favor
-        of a newer snapshot.
+        The snapshot is loaded in steps, as the caller advances the returned iterator. Each step applies some records and yields how many it
+        applied. The new state must not become visible until after the last step. No batches are delivered in the meantime, but the caller
+        may abandon the snapshot in favor of a newer one.
         """
 
     def handle_leader_change(self, leader_id: int, epoch: int) -> None:

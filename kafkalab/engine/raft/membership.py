@@ -34,8 +34,8 @@ _EXPECTED: Final = frozenset({Errors.NONE, Errors.REQUEST_TIMED_OUT, Errors.DUPL
 
 
 class Membership:
-    """Checks whether this node's entry in the voter set is up to date. The check runs once per fetch timeout, for as long as the node
-    follows the same leader.
+    """Periodically checks that this node's entry in the voter set is up to date. The check repeats at an interval equal to the fetch
+    timeout, for as long as the node follows the same leader.
     """
 
     def __init__(
@@ -97,7 +97,7 @@ class Membership:
 
     def _should_update(self) -> bool:
         if self._history.kraft_version == 0:
-            # Send this node's listeners once to each new leader. The leader needs them to upgrade kraft.version.
+            # Send this node's listener endpoints once to each new leader, which needs them in order to upgrade kraft.version.
             return not self._has_updated_leader
         return self._history.voters.needs_change(self._local)
 

@@ -144,7 +144,7 @@ def fetch_response(
     diverging: tuple[int, int] | None = None,
     snapshot_id: SnapshotId | None = None,
 ) -> FetchResponse.Body:
-    """The response to a follower's fetch. It always contains the leader and the epoch."""
+    """Build the response to a follower's fetch. The response always includes the current leader and epoch."""
     partition: FetchResponse.Partition.Body = {
         "partition_index": 0,
         "error_code": error,

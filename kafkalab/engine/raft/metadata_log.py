@@ -35,7 +35,7 @@ class MetadataLog(Protocol):
 
     @property
     def latest_epoch(self) -> int:
-        """The epoch of the last batch; -1 for an empty log."""
+        """The epoch of the last batch, or -1 if the log is empty."""
 
     def append_as_leader(self, data: bytes, leader_epoch: int, *, client: bool = True) -> Appended: ...
 
@@ -55,7 +55,7 @@ class MetadataLog(Protocol):
 
 
 class ReplicaLog(MetadataLog, Protocol):
-    """The additional ``log.Log`` methods that snapshots need."""
+    """The additional ``log.Log`` methods that are required to support snapshots."""
 
     @property
     def size_bytes(self) -> int: ...

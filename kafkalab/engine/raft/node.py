@@ -1,16 +1,16 @@
 """A member of the metadata quorum: handles elections, replication and commits for ``__cluster_metadata``.
 
-The protocol is Kafka's Raft (KIP-595, with pre-vote from KIP-996). The voters elect one leader per epoch, the other members fetch from it,
-and a record is committed once a majority has it on disk. With kraft.version 0 the voters come from the config, and with higher versions
-from the log (KIP-853). Brokers are observers: they fetch but never take part in elections.
+This implements Kafka's Raft protocol (KIP-595), including pre-votes (KIP-996). The voters elect one leader per epoch, and the other members
+fetch from it. A record is committed once a majority of voters have written it to disk. With kraft.version 0, the voter set is read from the
+config. With higher versions, it is stored in the log (KIP-853). Brokers are observers: they fetch but never take part in elections.
 
 Invariants:
 
-- State is persisted before other members can rely on it: votes and epochs in ``quorum-state``, and log records before they count towards
-  the high watermark. A member whose disk fails sends nothing more and stops.
-- A state transition cancels the old state's timers, and late responses to its requests are ignored.
-- The listener receives committed records in order, exactly once. It is notified of this node's leadership only after a record of the new
-  epoch is committed and all earlier records have been delivered.
+- State is persisted before other members can rely on it. Votes and epochs are written to ``quorum-state``, and log records are flushed
+  before they count toward the high watermark. If a member's disk fails, the member stops without sending any more messages.
+- After a state transition, the old state's timers are cancelled, and responses to requests sent in that state are ignored.
+- The listener receives committed records in order, exactly once. It is told that this node is the leader only after a record from the new
+  epoch has been committed and all earlier records have been delivered.
 
 :class:`RaftNode` wires the components together. :class:`QuorumState` holds the state and performs transitions. The other components send
 and handle requests and append to the log.
@@ -106,10 +106,10 @@ class RaftNode:
         bootstrap_servers: Sequence[Address] = (),
         can_become_voter: bool = False,
     ) -> None:
-        """:param voters: the static voters; empty if the log contains the voters.
+        """:param voters: the statically configured voters. Empty if the voter set is stored in the log.
         :param on_fatal: called with the reason after a fatal error, such as a disk failure, has stopped the member.
-        :param endpoints: the member's own listeners by name; required for dynamic voters.
-        :param bootstrap_servers: the nodes to ask for the leader; defaults to the voters.
+        :param endpoints: this member's listener endpoints, keyed by listener name. Required for a dynamic quorum.
+        :param bootstrap_servers: the nodes to contact in order to discover the leader. Defaults to the voters.
         :param can_become_voter: true for controllers, which can be added as voters at any time, or join automatically if so configured.
         """
         assert voters or bootstrap_servers, "a member needs voters or bootstrap servers"
@@ -152,7 +152,7 @@ class RaftNode:
             reporter=self._reporter,
             config=config,
         )
-        # Components used as a follower.
+        # Components used while this node is a follower.
         self._fetcher: Final = Fetcher(
             self._quorum,
             cluster_id=cluster_id,
@@ -178,7 +178,7 @@ class RaftNode:
             clock=clock,
             config=config,
         )
-        # Components used as the leader.
+        # Components used while this node is the leader.
         self._duties: Final = LeaderDuties(
             self._quorum,
             cluster_id=cluster_id,
@@ -238,7 +238,7 @@ class RaftNode:
 
     @property
     def leader_id(self) -> int:
-        """The leader of the current epoch; -1 while unknown."""
+        """The id of the leader in the current epoch, or -1 if the leader is unknown."""
         return self._quorum.state.leader_id
 
     @property
@@ -275,7 +275,7 @@ class RaftNode:
 
     @property
     def kraft_version(self) -> int:
-        """The finalized kraft.version: 0 for static voters, 1 for voters in the log."""
+        """The finalized kraft.version: 0 if the voters are configured statically, or 1 if they are stored in the log."""
         return self._history.kraft_version
 
     @property
@@ -284,7 +284,7 @@ class RaftNode:
         return self._fetcher.is_cluster_id_rejected
 
     def address_of(self, node_id: int) -> Address | None:
-        """The address of a member; None while unknown."""
+        """Return a quorum member's address, or None if it is unknown."""
         return self._addresses.of(node_id, self.leader_id)
 
     # --- start and stop ----------------------------------------------------------------------------
@@ -327,8 +327,8 @@ class RaftNode:
             # stopped.
             deadline = self._clock.call_later(SHUTDOWN_WAIT_MS, self._finish_shutdown)
             self._quorum.resign(translatable("this node is shutting down"))
-            # Store the timer only after resigning. If a disk failure interrupts the resignation, the timer keeps running and completes the
-            # shutdown.
+            # Save the reference to the timer only after resign() returns. That way, if resign() fails with a disk error, the timer is not
+            # cancelled and still completes the shutdown.
             self._shutdown_deadline = deadline
             return
         if is_leader:
@@ -411,8 +411,8 @@ class RaftNode:
             self._membership.begin(state)
         elif isinstance(state, UnattachedState):
             if not self._quorum.can_start_election or self._history.kraft_version > 0:
-                # Also send fetches to discover the leader, because this member's elections may never succeed. For example, all known voters
-                # may have changed address, or this member may have been removed from the voter set without receiving the removal record.
+                # This member may never win an election, so also try to discover the leader by sending fetches. For example, all known
+                # voters may have changed address, or this member may not know that it has been removed from the voter set.
                 self._fetcher.restart()
         elif isinstance(state, ResignedState):
             self._duties.announce_resignation(state)
@@ -429,7 +429,7 @@ class RaftNode:
         )
 
     def _handle_voters_changed(self) -> None:
-        """Handle a voter set change, which affects the leader's majority calculation and possibly this member's role."""
+        """Handle a change to the voter set. This changes which nodes count toward a majority, and may change this member's role."""
         state, voters = self._quorum.state, self._history.voters
         log.info("Node %d: the voter set is %s as of offset %s", self.node_id, voters, self._history.voters_offset)
         self._reporter.level_changed()
@@ -474,7 +474,8 @@ class RaftNode:
         return self._leader_log.append(values, on_commit)
 
     def create_snapshot(self, snapshot_id: SnapshotId, *, last_contained_ms: int) -> SnapshotWriter | None:
-        """Start a snapshot of the records delivered to the listener. Return None if a newer snapshot already exists.
+        """Start writing a snapshot that covers the records delivered to the listener so far. Return None if a newer snapshot already
+        exists.
 
         :raises OSError: on a disk failure.
         """

@@ -2,7 +2,8 @@
 
 Invariants:
 
-* A transition is persisted before it takes effect, because a lost vote could lead to two leaders.
+* A state transition is persisted before it takes effect. Otherwise a member could forget its vote after a restart, which could lead to two
+  leaders.
 * Epochs never decrease. Within an epoch, neither the vote nor a known leader ever changes.
 * The high watermark never decreases.
 
@@ -96,7 +97,7 @@ class QuorumState:
 
     @property
     def leader_id(self) -> int:
-        """The leader of the current epoch; -1 while unknown."""
+        """The id of the leader in the current epoch, or -1 if the leader is unknown."""
         return self.state.leader_id
 
     @property
@@ -117,14 +118,14 @@ class QuorumState:
         """Whether this member may start an election. Voters can always do so. A removed voter can also start an election until its removal
         is known to be committed.
 
-        This is necessary because the removed voter may be the only member that can win. Members that have not received the removal record
-        may still need its vote, but it rejects their requests because their logs are shorter than its own (Raft thesis, 4.2.2).
+        A removed voter may be the only member that can win an election. Members that have not received the removal record may still need
+        its vote, but it will not vote for them because their logs are shorter than its own (Raft thesis, 4.2.2).
         """
         return self._history.may_be_voter(self.local_key, self.high_watermark)
 
     @property
     def leader_address(self) -> Address | None:
-        """The leader's address; None while unknown."""
+        """The leader's address, or None if it is unknown."""
         return self._addresses.of_leader(self.state.leader_id)
 
     # --- start -------------------------------------------------------------------------------------
@@ -133,7 +134,7 @@ class QuorumState:
         """Restore the persisted state. This is not a transition, so no callbacks are called.
 
         :raises QuorumStateError: when the quorum-state file is invalid.
-        :raises StorageError: when it cannot be read.
+        :raises StorageError: when the quorum-state file cannot be read.
         :raises ApiError: KAFKA_STORAGE_ERROR when the disk cannot be written.
         """
         persisted = self._persisted = self._store.read() or ElectionState()
@@ -143,7 +144,8 @@ class QuorumState:
             # file.
             persisted = ElectionState(last_epoch)
         epoch, leader_id = persisted.epoch, persisted.leader_id
-        # Use the short startup election timeout for every restored Raft state, because no leader has responded yet.
+        # This node has not heard from a leader since it started, so use the shorter initial election timeout regardless of which state is
+        # restored.
         deadline_ms = self._clock.now_ms() + self._timeouts.election_ms()
         state: State
         if leader_id == self.node_id and self.can_start_election:
@@ -174,7 +176,7 @@ class QuorumState:
         """
         state = self.state
         if leader_id < 0 or (address is None and self._addresses.of(leader_id, state.leader_id) is None):
-            # A leader without a known address is treated as unknown.
+            # If the leader's address is not known, act as if the leader were unknown.
             leader_id = UNKNOWN_LEADER
         if self.is_closed or epoch < state.epoch:
             return

@@ -36,7 +36,7 @@ class ElectionState:
     leader_id: int = _NONE
     voted_id: int | None = None
     voted_directory_id: uuid.UUID | None = None
-    """The candidate's directory id; kept only with kraft.version 1."""
+    """The directory id of the candidate that this member voted for. It is stored only with kraft.version 1."""
     kraft_version: int = 0
     """The kraft.version level, which determines the format of the ``quorum-state`` file."""
 
@@ -54,7 +54,7 @@ class QuorumStateStore(Protocol):
     def write(self, state: ElectionState) -> None:
         """Replace the stored state. The new state is durable when this method returns.
 
-        :raises StorageError: if the write fails. Either the old or the new state may then be found after a restart.
+        :raises StorageError: if the write fails. After a restart, the store may then contain either the old or the new state.
         """
 
 

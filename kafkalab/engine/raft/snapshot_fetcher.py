@@ -191,7 +191,9 @@ class SnapshotFetcher:
             self._disk_failed(file.snapshot_id, error)
 
     def _check(self, file: SnapshotFile, batches: Iterator[SnapshotBatch]) -> None:
-        """Verify the file, over several event loop iterations if it is large. The file is renamed to its final name only if it is valid."""
+        """Verify the downloaded snapshot and, if it is valid, rename it to its final name. A large file is verified over several event loop
+        iterations.
+        """
         self._quorum.extend_fetch_timeout()
         checked = 0
         try:

@@ -39,7 +39,7 @@ class CorruptMetadataSnapshot(StorageError):
 
 
 class SnapshotBatch(NamedTuple):
-    """A decoded batch of a snapshot."""
+    """A decoded batch from a snapshot."""
 
     records: list[Record]
     is_control: bool
@@ -47,7 +47,7 @@ class SnapshotBatch(NamedTuple):
 
 
 class _Batches:
-    """Encodes the batches of a snapshot, with consecutive offsets."""
+    """Encodes a snapshot's records into batches and assigns them consecutive offsets."""
 
     def __init__(self, *, epoch: int, wall_ms: int) -> None:
         self._epoch = epoch
@@ -155,7 +155,7 @@ class SnapshotContent:
         raise self._corrupt("it is empty")
 
     def controls(self) -> list[ControlRecord]:
-        """Return the kraft.version and voters control records that follow the header. The list is empty for a static quorum.
+        """Return the KRAFT_VERSION and KRAFT_VOTERS control records that follow the header. The list is empty for a static quorum.
 
         :raises CorruptMetadataSnapshot: if the header cannot be read.
         """

@@ -59,7 +59,7 @@ class SnapshotServer:
             size, data = self._log.snapshot_chunk(snapshot_id, partition.position, max_bytes)
         except ApiError as refusal:
             return self._answer(refusal.error)
-        # Version 0 requests have no directory id, so their sender is never recognized as a dynamic voter.
+        # Version 0 requests have no directory id, so in a dynamic quorum the sender is never recognized as a voter.
         replica = VoterKey.of(request.replica_id, getattr(partition, "replica_directory_id", None))
         state.note_alive(replica, self._clock.now_ms())
         return self._answer(

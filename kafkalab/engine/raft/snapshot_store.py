@@ -155,7 +155,7 @@ class SnapshotStore:
     """The complete snapshots in one directory, oldest first."""
 
     def __init__(self, storage: Storage, directory: Path) -> None:
-        """List the snapshots, and remove incomplete and half-deleted files.
+        """Find the existing snapshots, and remove any files left behind by an interrupted write or deletion.
 
         :raises StorageError: when the directory cannot be read.
         """
@@ -239,7 +239,8 @@ class SnapshotStore:
         return file
 
     def remove_before(self, snapshot_id: SnapshotId) -> list[SnapshotId]:
-        """Delete all older snapshots, including partial files. Return the ids of the complete snapshots that were deleted.
+        """Delete all snapshots older than ``snapshot_id``, including any that are still being written. Return the ids of the complete
+        snapshots that were deleted.
 
         :raises OSError: on a disk failure.
         """

@@ -2,9 +2,9 @@
 
 A log that starts above offset 0 needs a snapshot that covers the earlier records. The following invariants apply:
 
-* Log records that follow the second-newest snapshot are never deleted (KIP-630).
-* A snapshot that is ahead of the log replaces the log. A follower fetches such a snapshot when it needs records that the leader has
-  deleted.
+* The log always retains all records after the second most recent snapshot (KIP-630).
+* If a snapshot extends past the end of the log, it replaces the log. A follower fetches such a snapshot when it needs records that the
+  leader has deleted.
 * An unreadable snapshot is ignored, unless the log depends on it. In that case the node fails to start.
 """
 
@@ -99,7 +99,7 @@ class SnapshottedLog:
 
     @property
     def latest_epoch(self) -> int:
-        """The epoch of the last record, in the log or in a snapshot; -1 when there is none."""
+        """The epoch of the last record, whether that record is in the log or in a snapshot. The value is -1 if there are no records."""
         epoch = self._log.latest_epoch
         latest = self.latest_snapshot_id
         if epoch < 0 and latest is not None and latest.end_offset == self._log.log_end_offset:
@@ -108,8 +108,8 @@ class SnapshottedLog:
 
     @property
     def end_position(self) -> tuple[int, int]:
-        """The pair (epoch of the last record, log end offset). When two logs are compared, the log with the larger pair is more
-        up to date.
+        """A tuple of the last record's epoch and the log end offset. When two logs are compared, the one with the larger tuple is more up
+        to date.
         """
         return max(0, self.latest_epoch), self._log.log_end_offset
 
@@ -147,7 +147,7 @@ class SnapshottedLog:
 
     @property
     def snapshots(self) -> SnapshotStore | None:
-        """The snapshot files; None for a log without snapshots."""
+        """The snapshot store, or None if snapshots are disabled for this log."""
         return self._snapshots
 
     @property
@@ -254,7 +254,7 @@ class SnapshottedLog:
         :raises ApiError: SNAPSHOT_NOT_FOUND or POSITION_OUT_OF_RANGE.
         """
         snapshots = self._snapshots
-        # The bootstrap snapshot is local to each node and is never served.
+        # The bootstrap snapshot is local to each node and is never sent to other nodes.
         if snapshots is None or snapshot_id not in snapshots or snapshot_id.is_bootstrap:
             raise ApiError(Errors.SNAPSHOT_NOT_FOUND, f"There is no snapshot {snapshot_id}")
         try:

@@ -1,8 +1,8 @@
-"""The states of a quorum member, one class each, and the table of valid transitions.
+"""Defines a class for each Raft state that a quorum member can be in, and the table of valid transitions.
 
-A state object holds data that is only valid in that state, such as a candidate's votes or a leader's view of follower progress. Each
-transition creates a new object. States do not use the clock, network or disk, and :mod:`~kafkalab.engine.raft.quorum_state` performs the
-transitions. Observers (brokers) are only ever Unattached or Follower.
+A state object holds data that is only valid in that state, such as a candidate's votes or a leader's view of follower progress. State
+objects do not use the clock, network or disk. Transitions are performed by :mod:`~kafkalab.engine.raft.quorum_state`, which creates a new
+object each time. Observers (brokers) are always in the Unattached or Follower state.
 """
 
 from __future__ import annotations
@@ -36,13 +36,13 @@ class RaftState(Enum):
 
 VALID_NEXT: Final[Mapping[RaftState, frozenset[RaftState]]] = MappingProxyType(
     {
-        # Unattached transitions to Unattached on an epoch bump, or when the member votes in the current epoch.
+        # A member re-enters the Unattached state when the epoch is bumped, or when it votes in the current epoch.
         RaftState.UNATTACHED: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.FOLLOWER}),
         RaftState.PROSPECTIVE: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.CANDIDATE, RaftState.FOLLOWER}),
         RaftState.CANDIDATE: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.LEADER, RaftState.FOLLOWER}),
         RaftState.LEADER: frozenset({RaftState.UNATTACHED, RaftState.FOLLOWER, RaftState.RESIGNED}),
         RaftState.FOLLOWER: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.FOLLOWER}),
-        # Resigned transitions directly to Prospective only if there are no other voters.
+        # A member goes directly from the Resigned state to the Prospective state only if there are no other voters.
         RaftState.RESIGNED: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.FOLLOWER}),
     }
 )
@@ -63,7 +63,7 @@ def leader_refusal(state: State, epoch: int, *, is_serving: bool) -> Errors:
 
 
 def majority_of(count: int) -> int:
-    """The smallest majority of ``count`` voters."""
+    """Return how many voters are needed for a majority in a quorum with ``count`` voters."""
     return count // 2 + 1
 
 
@@ -82,18 +82,18 @@ class State:
         """The directory id of the candidate that this member voted for, if known."""
 
     def voted_for_other_disk(self, candidate_id: int, directory_id: uuid.UUID | None) -> bool:
-        """Whether this member has voted for the same node id but with a different directory id. A node with a new directory id counts as a
-        different voter.
+        """Whether this member has already voted for a candidate with the same node id but a different directory id. A node with a new
+        directory id counts as a different voter.
         """
         return self.voted_id == candidate_id and self.voted_directory_id is not None and self.voted_directory_id != directory_id
 
     @property
     def leader_id(self) -> int:
-        """The leader of the epoch; -1 while unknown."""
+        """The id of the leader in this epoch, or -1 if the leader is unknown."""
         return UNKNOWN_LEADER
 
     def grants_vote(self, candidate_id: int, *, is_log_up_to_date: bool, is_pre_vote: bool) -> bool:
-        """Whether to vote for a candidate of this epoch."""
+        """Whether this member would grant its vote to a candidate in this epoch."""
         raise NotImplementedError
 
 
@@ -117,7 +117,9 @@ class UnattachedState(State):
 
 
 class ProspectiveState(State):
-    """The state in which a member runs a pre-vote to find out whether it could win an election. No epochs or votes change."""
+    """The state in which a member runs a pre-vote to find out whether it could win an election. A pre-vote does not change any member's
+    epoch or vote.
+    """
 
     __slots__ = ("_leader_id", "deadline_ms", "granted", "rejected", "retries", "voters")
     kind = RaftState.PROSPECTIVE
@@ -141,7 +143,7 @@ class ProspectiveState(State):
         self.deadline_ms = deadline_ms
         self.retries = retries
         """The number of elections this member has lost since it last had a known leader."""
-        # A former voter can still start elections until its removal is known to be committed, but its own vote does not count.
+        # A removed voter can start elections until it learns that its removal has been committed, but its own vote does not count.
         self.granted = {local_key.id} & voters
         self.rejected: set[int] = set()
 
@@ -197,7 +199,7 @@ class CandidateState(State):
         self.cause = cause
         """Why the election was started."""
         self.is_backing_off = False
-        # A former voter can still start elections until its removal is known to be committed, but its own vote does not count.
+        # A removed voter can start elections until it learns that its removal has been committed, but its own vote does not count.
         self.granted = {local_key.id} & voters
         self.rejected: set[int] = set()
         self.unreachable: set[int] = set()
@@ -218,7 +220,7 @@ class CandidateState(State):
 
     @property
     def is_lost(self) -> bool:
-        """Whether a majority is impossible because too many voters rejected the request or are unreachable."""
+        """Whether the candidate can no longer win, because too many voters have rejected it or are unreachable."""
         return len(self.voters) - len(self.rejected) - len(self.unreachable) < majority_of(len(self.voters))
 
     def grants_vote(self, candidate_id: int, *, is_log_up_to_date: bool, is_pre_vote: bool) -> bool:
@@ -302,10 +304,10 @@ class ReplicaProgress:
         self.directory_id: uuid.UUID | None = None
         """The directory id that the replica sends in its fetch requests."""
         self.voter_directory_id: uuid.UUID | None = None
-        """The directory id of the voter; None for static voters."""
+        """The replica's directory id as listed in the voter set, or None for a static voter."""
 
     def advance(self, end_offset: int, leader_end: int, *, now_ms: float, wall_ms: int) -> None:
-        """Record a fetch from ``end_offset``."""
+        """Update the replica's progress after it sends a fetch request for ``end_offset``."""
         if end_offset >= leader_end:
             self.last_caught_up_wall_ms = wall_ms
         elif self.leader_end_at_last_fetch >= 0 and end_offset >= self.leader_end_at_last_fetch:
@@ -351,7 +353,7 @@ class LeaderState(State):
         that time, it does not count toward the majority.
         """
         self.voters: dict[int, ReplicaProgress] = {}
-        """The progress of each other voter, keyed by node id."""
+        """The replication progress of every voter except the leader, keyed by node id."""
         self.observers: dict[VoterKey, ReplicaProgress] = {}
         self.is_announced = False
         """Whether the listener has been notified that this node is the leader."""
@@ -425,7 +427,9 @@ class LeaderState(State):
             del self.observers[key]
 
     def committed_end(self) -> int | None:
-        """Return the end offset that a majority has flushed, or None if a majority has not yet flushed a record from this epoch."""
+        """Return the offset up to which a majority of voters have flushed the log. Return None if a majority has not yet flushed any record
+        from this epoch.
+        """
         ends = [progress.end_offset for progress in self.voters.values()]
         if self.is_voter:
             ends.append(self.flushed_end_offset)
@@ -444,5 +448,5 @@ class LeaderState(State):
         return times[needed - 1] if needed else float("inf")
 
     def preferred_successors(self) -> tuple[int, ...]:
-        """The other voters, longest log first."""
+        """Return the other voters, sorted so that the voter with the longest log comes first."""
         return tuple(sorted(self.voters, key=lambda voter_id: (-self.voters[voter_id].end_offset, voter_id)))

@@ -1,7 +1,8 @@
 """Changes the voter set on the leader, one voter at a time (KIP-853).
 
-A change takes effect as soon as its record is in the leader's log. The response is sent when the record is committed. A new leader rejects
-changes until it has committed a record in its own epoch. Before that point, a change made by the previous leader might still be committed.
+A voter change takes effect as soon as its record is appended to the leader's log, but the response is not sent until the record is
+committed. A new leader rejects changes until it has committed a record in its own epoch, because until then a change made by the previous
+leader might still be committed.
 
 While kraft.version is 0, the voters are static. The leader keeps their endpoints and directory ids in memory, because it needs them to
 upgrade kraft.version.
@@ -46,7 +47,7 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 _API_VERSIONS_VERSION: Final = 4
-"""The ApiVersions version sent to a new voter. Apache Kafka 4.3 controllers reject version 5."""
+"""The version of the ApiVersions request that is sent to a new voter. Apache Kafka 4.3 controllers reject version 5."""
 
 Respond = Callable[["AddRaftVoterResponse.Body"], None]
 """The response callback for AddRaftVoter and RemoveRaftVoter requests, which share a response format."""
@@ -114,7 +115,8 @@ class VoterChanges:
             self._finish(Errors.NONE, None)
         offset = self._history.voters_offset
         if offset is not None and offset < high_watermark and not self._history.voters.is_voter(self._local.key):
-            # The leader's own removal is now committed. Resign only after the response to the pending request has been sent above.
+            # The leader's own removal from the voter set is now committed, so resign. This must happen after the response to the pending
+            # request is sent.
             self._quorum.resign(translatable("this node was removed from the voter set"))
 
     def controls_of_new_leader(self) -> list[tuple[ControlType, bytes]]:

@@ -1,8 +1,8 @@
 """Tracks the voter sets and kraft.version levels in the metadata log, and the offset at which each takes effect.
 
-A voter set takes effect as soon as its record is appended, even before it is committed. Raft's safety across successive voter changes
-depends on this (KIP-853). When the log is truncated, the voter sets in the removed range are dropped. When the log start offset advances,
-the last voter set before the new start offset is kept.
+A voter set takes effect as soon as its record is appended, even before it is committed. Raft relies on this to stay safe when one voter
+change follows another (KIP-853). When the log is truncated, the voter sets in the removed range are dropped. When the log start offset
+advances, the last voter set before the new start offset is kept.
 """
 
 from __future__ import annotations
@@ -88,7 +88,9 @@ class OffsetHistory(Generic[_T]):
 
 
 class VoterHistory:
-    """Tracks the voter set by reading the log's control records. The static voters apply until a voters record is found."""
+    """Tracks the voter set by reading the log's control records. The statically configured voters are used until a KRAFT_VOTERS record is
+    found.
+    """
 
     def __init__(self, static: VoterSet) -> None:
         self.static: Final = static
@@ -153,7 +155,7 @@ class VoterHistory:
         self.catch_up(log)
 
     def load_snapshot(self, controls: Iterable[tuple[ControlType, bytes]], end_offset: int) -> None:
-        """Reset the history from a snapshot's control records. Reading the log resumes at ``end_offset``."""
+        """Replace the history with the contents of a snapshot's control records. The next read from the log starts at ``end_offset``."""
         self._read_snapshot(controls, end_offset)
         self._update_voters()
 
@@ -179,8 +181,8 @@ class VoterHistory:
         """Read batches that were just appended to the log."""
         has_news = self._read(data)
         if self.next_offset != log.log_end_offset:
-            # ``data`` does not match the unread part of the log, so read from the log instead. Either the append dropped some of the data,
-            # or earlier records have not been read yet.
+            # Reading ``data`` did not bring the history in line with the log end offset, so read from the log itself. Either part of
+            # ``data`` was not appended, or some earlier records have not been read yet.
             self._read_to_end(log)
             has_news = True
         if has_news:

@@ -38,7 +38,7 @@ class VoterKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Voter:
-    """A voter with its listeners and supported levels of kraft.version."""
+    """A voter, including its listeners and the kraft.version levels that it supports."""
 
     key: VoterKey
     endpoints: Mapping[str, Address] = field(default_factory=dict)
@@ -97,12 +97,12 @@ class VoterSet:
         return voter is not None and voter.is_voter(key)
 
     def address(self, node_id: int, listener_name: str) -> Address | None:
-        """The address of a voter's listener; None when there is none."""
+        """Return a voter's address for the given listener, or None if there is no such address."""
         voter = self._voters.get(node_id)
         return None if voter is None else voter.endpoints.get(listener_name)
 
     def addresses(self, listener_name: str) -> Mapping[int, Address]:
-        """The addresses of all voters that have the listener."""
+        """Return each voter's address for the given listener, omitting voters that do not have that listener."""
         return MappingProxyType({voter.key.id: voter.endpoints[listener_name] for voter in self if listener_name in voter.endpoints})
 
     def with_voter(self, voter: Voter) -> VoterSet | None:

@@ -67,7 +67,7 @@ class BatchHeader(NamedTuple):
 
     @property
     def size_bytes(self) -> int:
-        """The size of the whole batch, header and records."""
+        """The total size of the batch, including its header."""
         return LENGTH_FIELD_END + self.batch_length
 
     @property
@@ -255,9 +255,9 @@ def rebuild(header: BatchHeader, payload: bytes, *, attributes: int, max_timesta
 
 
 def records_payload(buf: Buffer, pos: int, header: BatchHeader) -> Buffer:
-    """The records of a batch, decompressed.
+    """Return a batch's decompressed record data.
 
-    :raises ApiError: INVALID_RECORD when they cannot be decompressed, or exceed the broker's limit.
+    :raises ApiError: INVALID_RECORD if the records cannot be decompressed or exceed the broker's size limit.
     """
     block = memoryview(buf)[pos + HEADER_BYTES : pos + header.size_bytes]
     codec = header.codec
@@ -267,7 +267,7 @@ def records_payload(buf: Buffer, pos: int, header: BatchHeader) -> Buffer:
 
 
 def iter_records(buf: Buffer) -> Iterator[Record]:
-    """The records of every complete batch in ``buf``, in order, including control records.
+    """Iterate in order over the records in every complete batch in ``buf``, including control records.
 
     :raises ApiError: INVALID_RECORD when the records do not match the header of their batch.
     """
@@ -276,9 +276,9 @@ def iter_records(buf: Buffer) -> Iterator[Record]:
 
 
 def records_of(buf: Buffer, pos: int, header: BatchHeader) -> Iterator[Record]:
-    """The records of the batch at ``pos``.
+    """Decode the records in the batch at ``pos``.
 
-    :raises ApiError: INVALID_RECORD when they do not match the header.
+    :raises ApiError: INVALID_RECORD if the records do not match the batch header.
     """
     payload = bytes(records_payload(buf, pos, header))
     base_offset, base_timestamp = header.base_offset, header.base_timestamp
@@ -318,7 +318,8 @@ def records_of(buf: Buffer, pos: int, header: BatchHeader) -> Iterator[Record]:
 
 
 def values_of(buf: Buffer, pos: int, header: BatchHeader) -> list[bytes]:
-    """Return only the record values of the batch at ``pos``, for logs that use no other record fields. Null values become empty bytes.
+    """Decode only the record values in the batch at ``pos``. This is intended for logs that do not use the other record fields. Null values
+    are returned as empty bytes.
 
     :raises ApiError: INVALID_RECORD if the records do not match the header.
     """

@@ -39,8 +39,8 @@ clients.
 
 _STRIDES_MIN: Final = 16
 _REPEATS_MIN: Final = 4
-"""How many times a record size must repeat before the fast path for equal-sized records is tried. A few records can have the same size by
-chance, and each attempt costs as much as parsing ten records.
+"""How many times the same record size must repeat before the parser tries its fast path for equal-sized records. Trying too early wastes
+time: a few records can have the same size by chance, and each attempt costs as much as parsing ten records.
 """
 _LOW_BYTE: Final = tuple((byte >> 1 & 0x3F) ^ -(byte & 1) for byte in range(256))
 """Maps the first byte of a zigzag varint to its contribution to the value. A table lookup is faster than the bit operations."""
@@ -48,7 +48,7 @@ _HIGH_WEIGHT: Final = tuple(-64 if byte & 1 else 64 for byte in range(256))
 """Maps the first byte of a zigzag varint to the multiplier for its second byte. The first byte determines the sign."""
 _DELTA_MIN: Final = -(2**63)
 _NOT_HIGHER: Final = {delta: bytes(byte for byte in range(128) if (byte >> 1) ^ -(byte & 1) <= delta) for delta in range(-64, 64)}
-"""For each timestamp delta that fits in one byte, the byte values that encode that delta or a smaller one."""
+"""Maps each timestamp delta that fits in a one-byte varint to the encodings of all such deltas that are less than or equal to it."""
 _CONTINUED: Final = bytes(range(0x80, 0x100))
 """The byte values that have the varint continuation bit set."""
 _CONTINUED_NON_NEGATIVE: Final = bytes(range(0x80, 0x100, 2))
@@ -59,7 +59,8 @@ _IS_UPWARDS: Final = bytes(1 - (byte & 1) for byte in range(256))
 def check_records(
     payload: Buffer, header: BatchHeader, *, at: int = 0, first: int = 0, keys_required: bool = False, timestamp_min: int | None = None
 ) -> tuple[int, bool]:
-    """Validate a client's records, starting with record number ``first`` at ``payload[at]``.
+    """Validate the records sent by a client. Validation starts at position ``at`` in ``payload``, and ``first`` is the index of the record
+    at that position.
 
     Return the largest timestamp and whether any individual record must be rejected. A record is rejected if it has no key and the topic is
     compacted, or if its timestamp is before ``timestamp_min``.
@@ -211,7 +212,7 @@ def _skip_records(data: bytes, at: int, left: int, largest: int) -> tuple[int, i
 
 
 def _largest_delta(data: bytes, first: int, step: int, count: int, largest: int) -> int:
-    """Scan ``count`` timestamp deltas spaced ``step`` bytes apart. Return the largest delta, or ``largest`` if that is greater."""
+    """Read ``count`` timestamp deltas that are spaced ``step`` bytes apart. Return the maximum of those deltas and ``largest``."""
     column = data[first : first + step * count : step]
     if not column.isascii():
         found = _largest_long_delta(data, column, first, step, count)
@@ -382,7 +383,7 @@ class _PieceReader:
     def number(self, bytes_max: int = VARINT_BYTES_MAX) -> int:
         """Read a varint.
 
-        :raises ApiError: INVALID_RECORD when it is incomplete or too long.
+        :raises ApiError: INVALID_RECORD if the varint is truncated or too long.
         """
         while len(self.data) - self.at < bytes_max and self.read_on():
             pass

@@ -25,7 +25,7 @@ PIECE_BYTES: Final = 1024 * 1024
 STREAMED_BYTES_MAX: Final = 2**31 - 1
 """The largest payload that Kafka clients can produce. Reading a payload of this size blocks other clients for about a second."""
 _GUESS_BYTES_MIN: Final = 32 * 1024
-"""The minimum initial size of the decompression buffer. The minimum is small because the buffer is zeroed for every batch. Zeroing a large
+"""The minimum initial size of the decompression buffer. It is kept small because the buffer is zeroed for every batch, and zeroing a large
 buffer would take longer than decompressing a small batch.
 """
 _GROWTH: Final = 8
@@ -64,7 +64,9 @@ class Codec(IntEnum):
 
 
 CODEC_BY_NAME: Final = {"uncompressed": Codec.NONE, "gzip": Codec.GZIP, "snappy": Codec.SNAPPY, "lz4": Codec.LZ4, "zstd": Codec.ZSTD}
-"""The values of ``compression.type`` except ``producer``, which keeps the producer's codec."""
+"""Maps each ``compression.type`` value to its codec. The value ``producer`` is not included, because it means that the producer's codec is
+kept.
+"""
 
 
 class LargeRecords(ApiError):
@@ -289,8 +291,8 @@ def _lz4_blocks(data: memoryview, level: int | None) -> Iterator[bytes]:
         if level is None or level == _LZ4_FAST_LEVEL:
             packed = bytes(cramjam.lz4.compress_block(block, store_size=False))
         else:
-            # cramjam offers LZ4 high compression only for whole frames, so compress a frame and extract its block. The input is small
-            # enough to fit in a single independent block.
+            # The cramjam library supports LZ4's high-compression mode only for whole frames, so compress the data into a frame and then
+            # extract the block. The input is small enough to fit in a single independent block.
             frame = bytes(cramjam.lz4.compress(block, level=level))
             start_of_block = len(_LZ4_FRAME_HEADER) + 4
             size = int.from_bytes(frame[len(_LZ4_FRAME_HEADER) : start_of_block], "little") & ~_LZ4_STORED_BIT
@@ -357,7 +359,7 @@ def _streaming_zstd() -> Any:
 def _zstd_pieces(rest: bytes) -> Iterator[bytes]:
     zstd = _streaming_zstd()
     while rest:
-        # The decompressor also keeps the frame's window in memory: usually 2 MiB, at most 128 MiB, as in Kafka.
+        # The decompressor also needs memory for the zstd window. The window is usually 2 MiB and, as in Kafka, is limited to 128 MiB.
         frame = zstd.ZstdDecompressor(options={zstd.DecompressionParameter.window_log_max: _ZSTD_WINDOW_LOG_MAX})
         try:
             piece = frame.decompress(rest, PIECE_BYTES)

@@ -79,7 +79,7 @@ def end_transaction_batch(producer_id: int, producer_epoch: int, *, is_commit: b
 
 
 def decode_end_transaction_marker(value: bytes | None) -> int:
-    """The coordinator epoch of an ABORT or COMMIT marker.
+    """Decode an ABORT or COMMIT marker and return its coordinator epoch.
 
     :raises ApiError: INVALID_RECORD when the value is malformed.
     """

@@ -1,8 +1,8 @@
 """Extracts record keys for compaction without creating record objects.
 
-Records from one producer usually have the same size and layout. To detect a run of such records, the bytes at the same position in each
-record are compared. All keys in the run are then extracted in a single call. Other records are parsed one at a time, reading only the
-length and the key.
+Records from one producer usually have the same size and layout. This module detects a run of such records by comparing the bytes at the
+same position in each record, and then extracts all their keys in a single call. Other records are parsed one at a time, and only their
+length and key are read.
 
 Batches in the log were validated when they were appended, but a malformed batch still raises an error.
 """
@@ -34,15 +34,17 @@ length.
 """
 _LOW_LENGTHS: Final = tuple(-(1 << 20) if byte & 1 else 1 + ((byte & 0x7F) >> 1) for byte in range(0x100))
 _HIGH_LENGTHS: Final = tuple(1 + (byte << 6) for byte in range(0x80))
-"""Lookup tables for the first and second bytes of a record's length varint. Together they give the record size, including the length field.
-A negative length gives a negative size.
+"""Lookup tables for the first and second bytes of a record's length varint. Adding the two entries gives the record size, including the
+length field. A negative length gives a negative size.
 """
 _KEY_SIZES: Final = tuple(-1 if byte & 0x81 else byte >> 1 for byte in range(0x100))
-"""Maps the first byte of a key length to the length, or to -1 for a null key or a multi-byte varint."""
+"""A lookup table that decodes a key length from the first byte of its varint. The entry is -1 if the key is null or the varint has more
+than one byte.
+"""
 
 
 class Stretch(NamedTuple):
-    """A range of consecutive records in a batch. Each sequence field has one element per record."""
+    """A group of consecutive records in a batch. Fields that hold a sequence have one element per record."""
 
     keys: Sequence[bytes | None]
     offset_deltas: Sequence[int]
@@ -72,8 +74,8 @@ def iter_stretches(data: bytes, record_count: int, at: int = 0, end: int | None 
                 at = run.end
                 walk = _WALK_RECORDS_MIN
                 continue
-        # No run of equal-sized records starts here, so parse records individually. Each time the search for a run fails, increase the
-        # number of records to parse before the next search.
+        # The next records do not form a run of equal-sized records, so parse them one at a time. Back off after each failed attempt to find
+        # a run, by parsing more records before trying again.
         stretch = _walk(data, at, min(left, walk))
         yield stretch
         left -= len(stretch.keys)
@@ -135,7 +137,8 @@ def _find_run(data: bytes, start: int, data_end: int, limit: int) -> Stretch | N
     if length < 0 or key_size < -1 or value_size < -1 or value_at + max(value_size, 0) > start + step:
         raise _malformed("a field is longer than its record")
     count = min(limit, (data_end - start) // step)
-    # First check that the length varints are identical in all records. Then check that the delta varints have the same width.
+    # First check that the record, key and value lengths are the same in all records. Then check that the timestamp and offset deltas take
+    # the same number of bytes in each record.
     columns = [*range(start, body), *range(key_size_at, key_at), *range(value_size_at, value_at)]
     for column in columns:
         values = data[column : column + step * count : step]
@@ -203,7 +206,8 @@ def _walk(data: bytes, at: int, count: int) -> Stretch:
                 stop = at + max(size, 0)
                 keys.append(data[at:stop] if size >= 0 else None)
             if data[stop] & 1:
-                # An odd zigzag varint is negative, and the only valid negative value size is -1 (null), so this record is a tombstone.
+                # An odd zigzag varint encodes a negative number. The only valid negative length is -1, which means a null value, so this
+                # record is a tombstone.
                 tombstones.add(starts[-1])
             if stop >= end:
                 raise _malformed("a field is longer than its record")

@@ -38,8 +38,8 @@ MAGIC_AT: Final = 16
 """The position of the format version, which is the same in a message and in a record batch."""
 CONVERTED_BYTES_MAX: Final = 64 * 1024 * 1024
 CONVERTED_RECORDS_MAX: Final = 250_000
-"""The default limits on the decompressed size and record count of a message format conversion. A conversion that reaches these limits
-blocks the broker for a few seconds.
+"""The default limits on how many bytes may be decompressed, and how many records processed, when converting between message formats. A
+conversion that reaches these limits blocks the broker for a few seconds.
 """
 
 _PREFIX: Final = struct.Struct(">qiI")
@@ -71,8 +71,8 @@ class ConversionBudget:
         try:
             payload = decompress(codec, data, bytes_max=max(0, self.bytes_left))
         except ApiError as error:
-            # Halve the remaining budget after a failure. This limits the total cost of failures while leaving some budget for valid
-            # partitions in the same request.
+            # Halve the remaining budget when decompression fails. This bounds the work wasted on invalid data, while leaving some budget
+            # for the other partitions in the request.
             self.bytes_left //= 2
             if isinstance(error, LargeRecords):
                 raise ApiError(Errors.MESSAGE_TOO_LARGE, error.message) from None
@@ -114,7 +114,8 @@ def is_message_set(data: Buffer) -> bool:
 
 
 def iter_messages(data: bytes) -> Iterator[OldMessage]:
-    """Yield the messages of a set without decompressing wrappers. As in Kafka, a trailing partial message is ignored.
+    """Yield the messages in a message set. Compressed wrapper messages are not decompressed. As in Kafka, a trailing partial message is
+    ignored.
 
     :raises ApiError: CORRUPT_MESSAGE or INVALID_RECORD if a message is malformed.
     """

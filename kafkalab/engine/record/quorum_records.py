@@ -24,7 +24,7 @@ class VoterRecord(NamedTuple):
     voter_id: int
     directory_id: uuid.UUID
     endpoints: tuple[tuple[str, str, int], ...]
-    """(listener name, host, port)."""
+    """The voter's endpoints, as (listener name, host, port) tuples."""
     min_version: int
     max_version: int
 

@@ -48,7 +48,7 @@ class ReplicaAppender:
         self.produced_bytes = 0
         """The total size of the records appended by clients, in bytes."""
         self.on_marker: Callable[[HostedPartition, int], None] = lambda partition, offset: None
-        """Called with the offset of each transaction marker in a user's topic."""
+        """Called with the offset of each transaction marker that is written to a non-internal topic."""
 
     def append(
         self,
@@ -65,7 +65,7 @@ class ReplicaAppender:
 
         :param timeout_ms: with acks=-1, how long to wait for the records to be committed. None means no limit.
         :param respond: called with one result per entry, possibly before this method returns.
-        :param client_id: None for broker-internal writes.
+        :param client_id: the producer's client id, or None if the write comes from the broker itself.
         :param transaction_version: the transaction version for broker-internal transactional writes.
         :param results: an empty list to fill with the per-partition results. It lets the caller inspect them before the response is sent.
         """
@@ -132,8 +132,8 @@ class ReplicaAppender:
                 waiting.append((partition, result))
             elif partition.first_write_pending and acks and client_id is not None:
                 partition.acknowledge_first_write(info.first_offset, client_id, application)
-        # Wake delayed fetches only after all appends are done. A follower then receives the records for all of this request's partitions in
-        # one response.
+        # Wake the delayed fetches only after every partition in this request has been appended to, so that a follower receives all the new
+        # records in a single response.
         for fetch in to_wake:
             fetch.wake()
         if self._append_gate:
@@ -167,8 +167,8 @@ class ReplicaAppender:
     ) -> None:
         """Append a broker-internal batch with acks=all.
 
-        ``on_done(error, base offset)`` is called, possibly before this returns, when the batch is committed or this leader can no longer
-        commit it. The callbacks for a partition run in offset order.
+        ``on_done(error, base offset)`` is called when the batch is committed, or when this leader can no longer commit it. This may happen
+        before the method returns. The callbacks for a partition run in offset order.
         """
 
         def respond(results: list[ProduceResult]) -> None:
@@ -180,10 +180,10 @@ class ReplicaAppender:
     def read_committed_log(self, tp: TopicPartition) -> Iterator[bytes]:
         """Read the log of a partition that this broker leads, in chunks of complete batches.
 
-        An empty chunk means that the high watermark was reached but more records follow. Wait with :meth:`when_committed`, then continue
-        reading.
+        An empty chunk means that the read has reached the high watermark, and the remaining records are not committed yet. Call
+        :meth:`when_committed` to wait for them, then continue reading.
 
-        :raises ApiError: if this broker is not, or is no longer, the leader.
+        :raises ApiError: if this broker is not the leader, or loses leadership during the read.
         """
         partition = self._partitions.get(tp)
         if partition is None:
@@ -207,7 +207,7 @@ class ReplicaAppender:
         return partition is not None and partition.is_leader and len(partition.isr.committed) < partition.isr.min_size
 
     def when_committed(self, tp: TopicPartition, on_done: Callable[[Errors | None], None]) -> None:
-        """Call ``on_done``, possibly before this returns, once everything currently in the partition's log is committed.
+        """Call ``on_done`` once all records currently in the partition's log are committed. This may happen before the method returns.
 
         The callback receives an error if this broker loses leadership.
         """

@@ -32,7 +32,7 @@ ASSIGNMENTS_PER_REQUEST_MAX: Final = 2_250
 _SETTLED: Final = frozenset({Errors.NONE, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.NOT_LEADER_OR_FOLLOWER})
 
 Replica = tuple[uuid.UUID, int]
-"""Topic id and partition."""
+"""Identifies a replica by its topic id and partition index."""
 
 
 class DirectoryReports(Protocol):

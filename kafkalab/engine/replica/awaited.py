@@ -1,8 +1,8 @@
 """Helps followers start fetching quickly when this broker becomes the leader of new partitions.
 
-A follower may already have a delayed fetch on this broker that does not include the new partitions. The follower cannot request the new
-partitions until that fetch completes, so the broker completes it immediately. The broker also shortens the maximum wait for the follower's
-subsequent fetches. The normal wait applies again once the follower has requested all the new partitions, or after one second.
+A follower may already have a fetch request waiting on this broker. It cannot ask for the new partitions until that fetch completes, so the
+broker responds immediately. The broker also shortens the maximum wait time for the follower's subsequent fetches, until the follower has
+requested all the new partitions or one second has passed.
 """
 
 from __future__ import annotations
@@ -15,8 +15,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.partition import HostedPartition
 
 WAIT_MS: Final = 20.0
-"""The maximum wait for a follower fetch after this broker becomes the leader of new partitions. The limit applies while the follower has
-not yet requested all of those partitions.
+"""The maximum time to delay a follower's fetch after this broker becomes the leader for new partitions. The limit applies until the
+follower has requested all of those partitions.
 """
 AWAITED_MAX_MS: Final = 1_000.0
 
@@ -31,7 +31,7 @@ class AwaitedFollowers:
         self._awaited: dict[int, tuple[set[HostedPartition], float]] = {}
 
     def expect(self, led: Iterable[HostedPartition]) -> set[int]:
-        """Register partitions that have entered a new leader epoch with this broker as their leader. Return the followers that must fetch
+        """Record that this broker now leads the given partitions in a new leader epoch. Return the followers that are expected to fetch
         them.
         """
         due_ms = self._clock.now_ms() + AWAITED_MAX_MS
@@ -54,7 +54,7 @@ class AwaitedFollowers:
                 del self._awaited[broker_id]
 
     def wait_ms(self, broker_id: int, wanted_ms: float) -> float:
-        """Return the effective wait time for a follower fetch that requested a maximum wait of ``wanted_ms``."""
+        """Return how long to actually delay a follower's fetch, given that it requested a maximum wait time of ``wanted_ms``."""
         awaited = self._awaited.get(broker_id) if self._awaited else None
         if awaited is None:
             return wanted_ms

@@ -19,7 +19,7 @@ INVALID_LOW_WATERMARK: Final = -1
 
 
 class DeletionResult:
-    """The result for one partition of a DeleteRecords request."""
+    """The result for one partition in a DeleteRecords request."""
 
     __slots__ = ("error", "low_watermark", "operation", "required_offset")
 

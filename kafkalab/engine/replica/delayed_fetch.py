@@ -1,7 +1,7 @@
 """Delayed fetch requests, which wait for data.
 
-A fetch watches its partitions and is woken by an append, a high watermark advance or a leader change. A timer enforces the deadline. Each
-request gets exactly one response.
+A delayed fetch is woken when one of its partitions receives new records, advances its high watermark or changes leader. A timer enforces
+the deadline. Each request gets exactly one response.
 """
 
 from __future__ import annotations
@@ -103,7 +103,7 @@ class FetchOperation:
         self.host: FetchHost | None = None
         """The broker interface used to complete this fetch. It is set only while the fetch is delayed."""
         self.waits_in: list[dict[FetchOperation, FetchItem]] = []
-        """The per-partition wait lists that contain this fetch."""
+        """The wait lists that this fetch has been added to, one for each partition that it is watching."""
         self.timer: Timer | None = None
 
     def wake(self) -> None:
@@ -151,7 +151,7 @@ class FetchWaiters:
     def __init__(self) -> None:
         self.consumers: dict[FetchOperation, FetchItem] = {}
         self.followers: dict[FetchOperation, FetchItem] = {}
-        """Follower fetches that have no session."""
+        """Delayed follower fetches that do not use a fetch session."""
         self.tracked: TrackedItems = {}
         """This partition's entries in the followers' fetch sessions."""
 
@@ -162,7 +162,7 @@ class FetchWaiters:
         fetch.waits_in.append(waiters)
 
     def mark_dirty(self) -> list[WaitingFetch]:
-        """Mark the partition as changed in every follower's fetch session. Return the delayed fetches of those sessions."""
+        """Mark the partition as changed in every follower's fetch session. Return any fetches that are waiting in those sessions."""
         waiting = []
         for item, tracker in self.tracked.items():
             tracker.dirty[item] = None

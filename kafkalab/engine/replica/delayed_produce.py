@@ -34,12 +34,12 @@ StoredBatch: TypeAlias = "tuple[NamedPartition, int, int, AppendInfo, bytes, flo
 
 @dataclass(slots=True, eq=False)
 class ProduceResult:
-    """The result for one partition of a produce request."""
+    """The result for one partition in a produce request."""
 
     error: int = 0
     base_offset: int = -1
     append_time_ms: int = -1
-    """The log append time, -1 if the records keep their own timestamps."""
+    """The log append time, or -1 if the records keep the producer's timestamps."""
     log_start_offset: int = -1
     batch: StoredBatch | None = None
     """The appended batch, which the ledger uses to track the outcome of its records. This field remains set even if an error occurs after
@@ -47,7 +47,7 @@ class ProduceResult:
     """
     message: str | None = None
     record_errors: Sequence[tuple[int, str]] = ()
-    """The (batch index, error message) of each invalid record."""
+    """An (index within the batch, error message) pair for each invalid record."""
     required_offset: int = -1
     """The offset that the high watermark must reach before an acks=all write is acknowledged."""
     operation: DelayedProduce | None = None
@@ -92,7 +92,7 @@ class DelayedProduce:
             self.respond(self.results)
 
     def expire(self) -> None:
-        """Fail the partitions that are still waiting with a timeout error. Their records may still be committed later."""
+        """Set a timeout error for each partition that is still waiting. Its records may still be committed later."""
         self.timer = None
         if self.remaining == 0:
             return

@@ -1,4 +1,4 @@
-"""One partition of a fetch request."""
+"""The entry for one partition in a fetch request."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import FetchResponse
 
 PartitionResponse: TypeAlias = "FetchResponse.Partition.Body"
-"""One partition of a fetch response. The field names match the protocol schema."""
+"""The entry for one partition in a fetch response. The field names match the protocol schema."""
 
 
 @dataclass(slots=True, eq=False)
 class FetchItem:
-    """One partition of a fetch request. In a fetch session, it persists across requests."""
+    """The entry for one partition in a fetch request. Within a fetch session, the entry is reused across requests."""
 
     key: tuple[str, int]
-    """Topic name ("" while the topic id is unknown) and partition."""
+    """The topic name and partition index. The name is empty until the topic id has been resolved."""
     topic_id: uuid.UUID | None
     fetch_offset: int
     max_bytes: int

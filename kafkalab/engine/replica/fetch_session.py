@@ -18,9 +18,9 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
 
 INITIAL_EPOCH: Final = 0
-"""The session epoch that requests a new session."""
+"""The session epoch that a client sends to request a new fetch session."""
 FINAL_EPOCH: Final = -1
-"""The session epoch that closes the existing session without creating a new session."""
+"""The session epoch that a client sends to close its fetch session without creating a new one."""
 NO_SESSION: Final = 0
 EVICTION_MS: Final = 120_000.0
 _INT32_MAX: Final = 0x7FFFFFFF
@@ -65,20 +65,20 @@ class FetchSession:
     ) -> None:
         self.session_id = session_id
         self.replica_id = replica_id
-        """The follower's broker id; -1 for a consumer."""
+        """The follower's broker id, or -1 for a consumer."""
         self.tracker: FollowerTracker | None = None
         if is_privileged:
             self.tracker = FollowerTracker(replica_epoch)
             for item in items.values():
                 self.tracker.mark(item)
         self.items = items
-        """The partitions in read order, with the most recently read last."""
+        """The session's partitions, in the order in which they will be read. The most recently read partition comes last."""
         self.is_privileged = is_privileged
         self.uses_topic_ids = uses_topic_ids
         self.epoch = next_epoch(INITIAL_EPOCH)
         """The session epoch that the next request must have."""
         self.image_offset = -1
-        """The metadata offset at which the topic names were last looked up."""
+        """The offset of the metadata image that was last used to look up the session's topic names."""
         self.created_ms = now_ms
         self.last_used_ms = now_ms
 
@@ -132,7 +132,9 @@ class FetchSession:
 
 
 class FetchContext:
-    """The session context of a fetch request (possibly sessionless). It determines which partitions are read and which are omitted."""
+    """Associates a fetch request with its fetch session, if any. The context determines which partitions are read and which are omitted
+    from the response.
+    """
 
     __slots__ = ("_epoch", "error", "is_incremental", "items", "session")
 
@@ -185,8 +187,8 @@ class FetchContext:
                 if dirty is not None and item.is_seen and not item.pending:
                     dirty.pop(item, None)
                 continue
-            # The fetcher ignores the other fields of a partition response that has an error or a diverging epoch, so send those fields
-            # again in the next response.
+            # If a partition's response has an error or a diverging epoch, the fetcher ignores its other fields. Send those fields again in
+            # the next response.
             item.sent_high_watermark = -1 if failed or "diverging_epoch" in result else high_watermark
             item.sent_log_start_offset = log_start_offset
             if has_records:
@@ -247,7 +249,7 @@ class FetchSessions:
             return FetchContext(items, created, is_incremental=False)
         session = self._sessions.get(session_id)
         if session is None or session.replica_id != replica_id:
-            # The session does not exist, or belongs to another broker or to a consumer.
+            # The session does not exist, or was created with a different replica id.
             return FetchContext([], None, is_incremental=False, error=Errors.FETCH_SESSION_ID_NOT_FOUND)
         if session.epoch != epoch:
             return FetchContext([], None, is_incremental=False, error=Errors.INVALID_FETCH_SESSION_EPOCH)

@@ -1,4 +1,4 @@
-"""A follower's side of its fetch session with one leader (KIP-227)."""
+"""Manages the follower side of a fetch session with a leader (KIP-227)."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from kafkalab.engine.replica.fetch_session import FINAL_EPOCH, INITIAL_EPOCH, NO_SESSION, next_epoch
 
 PartitionId = tuple[uuid.UUID, int]
-"""Topic id and partition."""
+"""Identifies a partition by its topic id and partition index."""
 
 
 class FetchSessionHandler:
@@ -21,7 +21,7 @@ class FetchSessionHandler:
         self.epoch = INITIAL_EPOCH
         """The session epoch for the next request. INITIAL_EPOCH means a full request, which starts a new session."""
         self.changed: dict[PartitionId, None] = {}
-        """The partitions for the next request, in the order in which they changed."""
+        """The partitions to include in the next fetch request, in the order in which they changed."""
         self.partitions: set[PartitionId] = set()
         """The partitions in the leader's session."""
         self._forgotten: dict[PartitionId, None] = {}
@@ -43,7 +43,9 @@ class FetchSessionHandler:
             self._forgotten[key] = None
 
     def restart(self, session_id: int, wanted: Iterable[PartitionId]) -> None:
-        """Start a new session with the ``wanted`` partitions. The next request also closes the session ``session_id``."""
+        """Start a new fetch session for the partitions in ``wanted``. The next request also closes the old session identified by
+        ``session_id``.
+        """
         self.session_id = session_id
         self.epoch = INITIAL_EPOCH
         self.partitions.clear()

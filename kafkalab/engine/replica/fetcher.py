@@ -1,12 +1,13 @@
 """Replicates partitions from one leader, using a single fetch session with one request in flight.
 
-Each request contains only the partitions that changed since the previous request (KIP-227), with the follower's log end offset and last
-fetched epoch. If the logs diverge, the leader returns the divergence point, and the follower truncates and fetches again (KIP-320,
-KIP-595). The next request is sent as soon as a response is processed. The leader holds that request until there is new data.
+Each request lists only the partitions that changed since the previous request (KIP-227). For each partition, it gives the follower's log
+end offset and last fetched epoch. If the logs diverge, the leader returns the divergence point, and the follower truncates and fetches
+again (KIP-320, KIP-595). The next request is sent as soon as a response is processed. The leader holds that request until there is new
+data.
 
-A partition with an error is retried separately, without delaying the other partitions. Errors caused by stale metadata are retried quickly
-at first, because new metadata usually arrives within milliseconds. The backoff then increases. If the leader's response for a partition is
-invalid, a retry would get the same response. That partition is not fetched again until its leader epoch changes.
+A partition with an error is retried separately, without delaying the other partitions. If the error was caused by stale metadata, the
+backoff starts small and then grows, because new metadata usually arrives within milliseconds. If the leader returns an invalid response for
+a partition, retrying would not help, so the partition is not fetched again until its leader epoch changes.
 """
 
 from __future__ import annotations
@@ -55,7 +56,7 @@ class FetcherHost(Protocol):
     """The broker services that a fetcher uses."""
 
     def broker_epoch(self) -> int:
-        """The epoch of this broker's registration, -1 while it is not registered."""
+        """This broker's epoch, or -1 if the broker is not registered."""
 
     def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
         """Called after a follower's log was truncated, because it had diverged from the leader's log or its fetch offset was out of
@@ -103,7 +104,7 @@ class _PartitionFetchState:
 
 
 class ReplicaFetcher:
-    """Replicates the partitions that this broker follows from one leader."""
+    """Replicates partitions from a single leader broker to this broker."""
 
     def __init__(
         self,
@@ -139,17 +140,19 @@ class ReplicaFetcher:
     # --- partitions ----------------------------------------------------------------------------
 
     def add(self, partition: HostedPartition) -> None:
-        """Start replicating a partition from its log end offset, or restart in a new leader epoch."""
+        """Start replicating a partition from its log end offset. If the partition is already being replicated, start again with the new
+        leader epoch.
+        """
         key = (partition.topic_id, partition.topic_partition.partition)
         old = self._copies.get(key)
         if old is not None and old.timer is not None:
             old.timer.cancel()
         self._copies[key] = _PartitionFetchState(partition)
         self._session.add(key)
-        # The new metadata names the remote broker as a leader, so it is probably reachable again. Cancel the retry backoff.
+        # The remote broker is a leader according to the new metadata, so it is probably reachable again. Cancel the retry backoff.
         self._retry.cancel()
         if not self._is_in_flight and not self._start.is_set:
-            # Send on the next event loop iteration, to batch all partitions from the same metadata update.
+            # Wait until the next event loop iteration, so that all partitions from the same metadata update are sent in one request.
             self._start.set(0.0, self._send)
 
     def partitions(self) -> list[HostedPartition]:
@@ -188,7 +191,7 @@ class ReplicaFetcher:
     # --- requests ------------------------------------------------------------------------------
 
     def _restart_session(self, session_id: int) -> None:
-        """Make the next request close the session ``session_id`` and start a new session."""
+        """Start a new fetch session with the next request, and close the old session identified by ``session_id``."""
         for copy in self._copies.values():
             copy.is_requested = False
         self._session.restart(session_id, (key for key, copy in self._copies.items() if not copy.is_delayed))
@@ -283,7 +286,7 @@ class ReplicaFetcher:
                 copy = copies.get(key)
                 if was_full:
                     answered.add(key)
-                # Skip partitions that were removed or restarted after the request was sent.
+                # Skip partitions that were removed from this fetcher, or added again, after the request was sent.
                 if copy is not None and copy.is_requested and not copy.is_delayed:
                     self._process(key, copy, data)
         if response.session_id == NO_SESSION:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class ReplicaFetchers:
-    """All fetchers of one broker."""
+    """Manages all of a broker's replica fetchers."""
 
     def __init__(
         self,
@@ -46,7 +46,9 @@ class ReplicaFetchers:
         return leader_id, 0 if self._count == 1 else (crc32(tp.topic.encode()) + tp.partition) % self._count
 
     def copy(self, partition: HostedPartition) -> None:
-        """Start replicating a partition from its leader, or restart in a new leader epoch."""
+        """Start replicating a partition from its leader. If the partition is already being replicated, start again with the new leader
+        epoch.
+        """
         key = self._key(partition.leader_id, partition.topic_partition)
         fetcher = self._fetchers.get(key)
         if fetcher is None:

@@ -24,8 +24,8 @@ def append_as_follower(partition: HostedPartition, data: bytes | memoryview, lea
         first = read_header(data, 0)
         if 0 <= first.base_offset < log.log_end_offset <= first.last_offset:
             validate(data, 0, first)
-            # DeleteRecords left the log start offset in the middle of this batch. Batches are always replicated whole, so restart the empty
-            # log at the batch's base offset.
+            # DeleteRecords moved the log start offset into the middle of this batch. A batch cannot be split during replication, so reset
+            # the empty local log to start at the batch's base offset.
             partition.truncate_fully_and_start_at(first.base_offset)
     info = log.append_as_follower(data)
     partition.follow_high_watermark(leader_high_watermark)

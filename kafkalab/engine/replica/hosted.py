@@ -47,7 +47,7 @@ FUTURE_NAME_EXTRA: Final = len(".") + 32 + len("-future")
 NAME_LENGTH_MAX: Final = 255
 
 PartitionKey = tuple[str, int]
-"""Topic name and partition. Equal to a TopicPartition, but cheaper to create."""
+"""A (topic name, partition) tuple. It compares equal to a TopicPartition but is cheaper to create."""
 DISK_ERRORS: Final = (OSError, StorageError)
 
 
@@ -64,7 +64,7 @@ class LeadershipListener(Protocol):
 
 
 class HostedReplicas:
-    """The replicas of one broker."""
+    """Manages the replicas hosted on a broker."""
 
     def __init__(
         self,
@@ -85,7 +85,8 @@ class HostedReplicas:
         on_became_leader: Callable[[Collection[HostedPartition]], None],
     ) -> None:
         """:param host: the broker services passed to each partition.
-        :param is_caught_up: returns whether an image contains this broker's registration for the current run.
+        :param is_caught_up: returns whether a metadata image is recent enough to include the registration that this broker sent when it
+            last started.
         :param on_became_leader: called with the partitions that this broker leads in a new leader epoch.
         """
         self.node_id = node_id
@@ -111,7 +112,7 @@ class HostedReplicas:
         self.partitions: dict[PartitionKey, HostedPartition] = {}
         """The open replicas. Other parts of the broker keep a reference to this dict."""
         self._offline: dict[PartitionKey, uuid.UUID | None] = {}
-        """Assigned replicas whose logs cannot be used, with the topic id if it is known."""
+        """The replicas that are assigned to this broker but whose logs are unusable. Each maps to its topic id, if known."""
         self._reopening = Reopening(clock, self._reopen)
         # Replicas that are assigned to this broker but have not been opened yet.
         self._unopened: dict[tuple[uuid.UUID, int], None] = {}
@@ -226,10 +227,10 @@ class HostedReplicas:
                 listener.on_leader(partition.topic_partition, partition.leader_epoch)
 
     def _mark_strays(self, spared: Collection[str]) -> None:
-        """Add the stray suffix to the directories of logs that are not assigned to this broker.
+        """Find the logs for partitions that are not assigned to this broker, and rename their directories to mark them as stray.
 
-        Such a log may have been deleted or reassigned while this broker was down, or it may belong to another cluster. As in Kafka, its
-        files are kept, because the broker has not seen a metadata record that deletes them.
+        The partition may have been deleted or reassigned while this broker was down, or the log may belong to another cluster. As in Kafka,
+        the files are kept, because the broker has not seen a metadata record that deletes them.
         """
         for stray in list(self._log_manager.logs()):
             tp = stray.topic_partition
@@ -475,8 +476,8 @@ class HostedReplicas:
             self._reopening.forget(key)
             return
         if registration.leader == self.node_id and self._controller_knows_directories:
-            # This replica was reported as lost, but the controller has not elected another leader yet. Do not reopen the replica now,
-            # because it may be missing records and must not lead in this epoch.
+            # This replica was reported as lost, but the controller has not elected another leader yet. Do not reopen it now, because it may
+            # be missing records and must not become the leader again in this epoch.
             self._reopening.later(key)
             return
         del self._offline[key]

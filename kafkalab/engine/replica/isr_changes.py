@@ -1,7 +1,7 @@
 """Sends ISR changes to the controller. Changes are batched into AlterPartition requests, with one request in flight at a time.
 
-A change is resolved by the controller's response or by a metadata update, whichever comes first. A request that gets no response is
-retried. The leader and partition epochs in the request prevent a change from being applied twice.
+A change stays pending until the controller responds or a metadata update shows the outcome, whichever comes first. A request that gets no
+response is retried. The leader and partition epochs in the request prevent a change from being applied twice.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ class IsrChanges:
     def propose(self, partition: HostedPartition, proposal: IsrProposal) -> None:
         """Queue an ISR change for the next AlterPartition request."""
         self._waiting[partition] = proposal
-        # Send on the next event loop iteration, to batch all proposals from the current iteration.
+        # Wait until the next event loop iteration, so that all ISR changes proposed during this iteration are sent in one request.
         if not self._in_flight and not self._timer.is_set:
             self._timer.set(0.0, self._send)
 

@@ -1,4 +1,4 @@
-"""Adds current-leader hints to responses for clients that contacted the wrong broker (KIP-951)."""
+"""When a client contacts the wrong broker, this module adds the partition's current leader to the response as a hint (KIP-951)."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 
 
 class LeaderHints:
-    """Collects the current-leader hints and leader addresses for one response."""
+    """Collects the ids and addresses of the current leaders to include as hints in a response."""
 
     def __init__(self, image: MetadataImage, listener_name: str) -> None:
         self._image = image
@@ -18,7 +18,9 @@ class LeaderHints:
         self._leaders: dict[int, None] = {}
 
     def leader_of(self, topic: str, partition: int) -> FetchResponse.CurrentLeader.Body:
-        """The partition's leader and leader epoch, -1 if there is none."""
+        """Return the partition's leader id and leader epoch. The id is -1 if there is no leader, and both values are -1 if the partition is
+        unknown.
+        """
         registration = self._image.partition(topic, partition)
         if registration is None:
             return {"leader_id": -1, "leader_epoch": -1}
@@ -27,7 +29,7 @@ class LeaderHints:
         return {"leader_id": registration.leader, "leader_epoch": registration.leader_epoch}
 
     def endpoints(self) -> list[FetchResponse.NodeEndpoint.Body]:
-        """Return the addresses of the hinted leaders, using the listener that the client is connected to."""
+        """Return the address of each leader named in the response. The addresses are for the listener that the client is connected to."""
         found: list[FetchResponse.NodeEndpoint.Body] = []
         for broker_id in self._leaders:
             broker = self._image.brokers.get(broker_id)

@@ -18,8 +18,8 @@ class ReplicaInfo(NamedTuple):
     key: tuple[str, int]
     size_bytes: int
     offset_lag: int
-    """For a future replica, the number of offsets by which it trails the current replica. For a current replica, the number of offsets by
-    which it trails the high watermark. The value is -1 if the log is not in use.
+    """How far the replica is behind, in offsets. A future replica is compared with the current replica, and a current replica is compared
+    with the high watermark. The value is -1 if the log is not in use.
     """
     is_future: bool
 

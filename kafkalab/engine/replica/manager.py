@@ -52,7 +52,7 @@ log = logging.getLogger(__name__)
 
 
 class ReplicaManager:
-    """The replicas of one broker."""
+    """Manages the replicas hosted on a broker."""
 
     def __init__(
         self,
@@ -68,8 +68,8 @@ class ReplicaManager:
         is_caught_up: Callable[[MetadataImage], bool] = lambda image: True,
         directory_reports: DirectoryReports | None = None,
     ) -> None:
-        """:param is_caught_up: returns whether a metadata image contains the registration that this broker made at its latest startup.
-            Earlier images describe a past state of the cluster, so they never cause the broker to lead, replicate or delete a partition.
+        """:param is_caught_up: returns whether a metadata image is recent enough to include the registration that this broker sent when it
+            last started. Older images are out of date, so the broker never leads, replicates or deletes a partition based on them.
         :param directory_reports: if given, replica directory assignments are sent to this object rather than to the controller.
         """
         self.node_id = node_id
@@ -85,7 +85,7 @@ class ReplicaManager:
         self.quotas = ReplicationQuotas(clock, config)
         self.sessions = FetchSessions(slots_max=config.get_int("max.incremental.fetch.session.cache.slots"), rng=rng)
         self.fetched_bytes = 0
-        """Size of all records sent to consumers."""
+        """The total size of the records sent to consumers, in bytes."""
         self.on_led_logs: Callable[[Collection[HostedPartition]], None] = lambda partitions: None
         """Called when partitions led by this broker enter a new leader epoch, or when their log start offsets may have advanced. The
         callback receives the affected partitions.
@@ -182,7 +182,8 @@ class ReplicaManager:
 
     def checkpoint_high_watermarks(self) -> None:
         """Write the high watermarks of all replicas."""
-        # No replicas are open until metadata has been applied, so an earlier write would erase the checkpoint from before the restart.
+        # Do not write the checkpoint until metadata has been applied. No replicas are open before then, so the write would erase the high
+        # watermarks saved before the restart.
         if self._hosted.is_applied:
             self._high_watermarks.write(self._partitions.values())
 
@@ -218,7 +219,7 @@ class ReplicaManager:
     # --- PartitionHost and FetcherHost -----------------------------------------------------------
 
     def broker_epoch(self) -> int:
-        """The epoch of this broker's registration, -1 while it is not registered."""
+        """This broker's epoch, or -1 if the broker is not registered."""
         epoch = self.brokers.epoch_of(self.node_id)
         return -1 if epoch is None else epoch
 
@@ -330,7 +331,7 @@ class ReplicaManager:
         return self._partitions.values()
 
     def offline_replicas(self) -> Collection[PartitionKey]:
-        """The replicas of this broker whose logs cannot be used."""
+        """The replicas on this broker that are offline because their logs are unusable."""
         return self._hosted.offline_replicas
 
     def upkeep(self, tp: PartitionKey) -> ReplicaUpkeep | None:
@@ -423,7 +424,7 @@ class ReplicaManager:
     def find_offset(
         self, tp: PartitionKey, timestamp: int, *, current_leader_epoch: int = -1, replica_id: int = -1, read_committed: bool = False
     ) -> FoundOffset:
-        """Look up the offset for a timestamp or a sentinel such as earliest or latest (ListOffsets).
+        """Look up an offset by timestamp, or by a special value such as "earliest" or "latest" (ListOffsets).
 
         :raises ApiError: if this broker does not lead the partition or does not know the offset.
         """

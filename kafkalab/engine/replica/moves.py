@@ -1,8 +1,8 @@
 """Moves live replicas between log directories (KIP-113, KIP-858).
 
-A replica is copied one slice per event loop iteration, including records appended during the move. Once the copy has caught up, it is
-flushed, the new directory is reported to the controller, and the copy replaces the replica. The old files are deleted later. A move
-interrupted by a shutdown resumes at the next startup.
+The replica is copied in chunks, one per event loop iteration. Records appended during the move are copied too. Once the copy has caught up,
+the broker flushes it, reports the new directory to the controller, and replaces the original replica with the copy. The old files are
+deleted later. A move interrupted by a shutdown resumes at the next startup.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ class _Move:
 
 
 class LogDirMoves:
-    """Runs one broker's replica moves between log directories."""
+    """Moves replicas between a broker's log directories."""
 
     def __init__(
         self,
@@ -165,8 +165,8 @@ class LogDirMoves:
         batches = replica.read(position, SLICE_BYTES)
         base_offset = read_header(batches).base_offset
         if base_offset < position and copy.log_start_offset == position:
-            # Record deletion left the log start offset in the middle of a batch. Batches are always copied whole, so restart the copy at
-            # the batch's base offset.
+            # Records were deleted up to an offset in the middle of a batch. A batch cannot be split when it is copied, so restart the copy
+            # at the batch's base offset.
             copy.truncate_fully_and_start_at(base_offset)
         copy.append_as_follower(batches)
         self._quota.record(len(batches))
@@ -174,7 +174,7 @@ class LogDirMoves:
 
     def _flushed(self, partition: HostedPartition, move: _Move, refusal: ApiError | None) -> None:
         if refusal is not None or not self._is_current(partition, move):
-            # The flush failed or the move is no longer current. Flush errors are handled by the log manager.
+            # The flush failed, or this move has been cancelled or superseded. Flush errors are handled by the log manager.
             return
         directory_id = self._log_manager.directories.id_of(move.copy.log_dir)
         if directory_id is None:

@@ -35,7 +35,8 @@ NOT_FOUND: Final = FoundOffset()
 
 
 def find_offset(partition: HostedPartition, timestamp: int, *, is_consumer: bool, read_committed: bool = False) -> FoundOffset:
-    """Return the first offset at or after a timestamp, or the offset for a sentinel such as earliest or latest.
+    """Return the offset of the first record at or after a timestamp. The timestamp may also be a special value that requests, for example,
+    the earliest or latest offset.
 
     Consumers see the log up to the high watermark, or up to the last stable offset with READ_COMMITTED. Followers and debugging consumers
     see the entire log.
@@ -44,7 +45,7 @@ def find_offset(partition: HostedPartition, timestamp: int, *, is_consumer: bool
     """
     log = partition.log
     if timestamp in (EARLIEST, EARLIEST_LOCAL):
-        # There is no tiered storage, so the earliest offset is local.
+        # Tiered storage is not supported, so the earliest offset and the earliest local offset are the same.
         return FoundOffset(-1, log.log_start_offset, partition.epoch_at(log.log_start_offset))
     if timestamp in (LATEST_TIERED, EARLIEST_PENDING_UPLOAD):
         return NOT_FOUND
@@ -88,7 +89,7 @@ def boundaries_before(partition: HostedPartition, timestamp: int, now_ms: int, *
 def reads_committed(isolation_level: int) -> bool:
     """Whether an isolation level is READ_COMMITTED.
 
-    :raises ApiError: if it is invalid.
+    :raises ApiError: if the isolation level is invalid.
     """
     if isolation_level not in (0, READ_COMMITTED):
         # Kafka responds with UNKNOWN_SERVER_ERROR here, which makes clients retry forever. Use INVALID_REQUEST instead.

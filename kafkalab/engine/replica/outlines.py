@@ -27,7 +27,9 @@ if TYPE_CHECKING:
 
 
 class ReplicaOutlines:
-    """Tracks the log outline (leader epochs, transactions and compaction state) that was last reported to telemetry for each replica."""
+    """Tracks the last log summary that was sent to telemetry for each replica. A summary covers leader epochs, transactions and compaction
+    state.
+    """
 
     def __init__(self, node_id: int, sink: TelemetrySink, logs: LogManager) -> None:
         self._node_id = node_id
@@ -50,7 +52,8 @@ class ReplicaOutlines:
     def tell_epochs(self, log: Log) -> None:
         """Report a new leader epoch or a truncation.
 
-        Call this before reporting offsets, because new offsets combined with old epochs would look like log divergence.
+        Call this before reporting the offsets. Otherwise the new offsets would be paired with outdated epochs, and the replicas would
+        appear to have diverged.
         """
         tp = log.topic_partition
         told, truncation = self._told.get(tp, NO_OUTLINE), self._truncations.get(tp)
@@ -83,7 +86,7 @@ class ReplicaOutlines:
         self._sink.level(OutlineKey(self._node_id, *tp), None)
 
     def _is_plain_and_unchanged(self, log: Log) -> bool:
-        """Whether the log has no transactions or compaction, and the summary last reported to telemetry is still current.
+        """Whether the log is not compacted, has no transactions, and still matches the summary that was last sent to telemetry.
 
         This fast path applies to most busy logs. New leader epochs are reported separately by :meth:`tell_epochs`.
         """

@@ -2,11 +2,12 @@
 
 The rules follow Kafka 4.3:
 
-* The high watermark is the lowest log end offset among the maximal ISR (:mod:`~kafkalab.engine.replica.isr`) and any
-  caught-up, eligible replicas that are about to join the ISR. It never decreases while this broker is the leader.
+* The high watermark is the lowest log end offset among the replicas in the maximal ISR (:mod:`~kafkalab.engine.replica.isr`). Eligible
+  replicas that have caught up and are about to join the ISR also count. The high watermark never decreases while this broker is the leader.
 * The high watermark does not advance while the ISR is smaller than min.insync.replicas, regardless of acks (KIP-966).
 * A follower can join the ISR once it has reached both the high watermark and the start offset of the leader epoch.
-* A new leader keeps the high watermark that it had as a follower until every ISR member has fetched in the new epoch.
+* A new leader starts with the high watermark that it had as a follower, and cannot advance it until every ISR member has fetched in the new
+  epoch.
 * A follower's position is updated from its fetch request, but only if its log has not diverged.
 
 This module contains the partition state and its transitions. See :mod:`~kafkalab.engine.replica.partition_reads` for fetches,
@@ -118,8 +119,8 @@ class HostedPartition:
         is_new_epoch = registration.leader_epoch > self.leader_epoch
         was_leader = self.is_leader
         if was_leader and not is_new_epoch and registration.partition_epoch <= self.partition_epoch:
-            # This broker proposed the ISR change and has already applied it from the controller's response. The replica list may still need
-            # updating, because the change may have completed a reassignment and the response does not include that list.
+            # This broker proposed the ISR change, and already applied it when the controller responded. However, the response does not
+            # include the replica list, which still needs updating if the change completed a reassignment.
             if registration.partition_epoch == self.partition_epoch and registration.replicas != self.replicas:
                 self._assign(registration.replicas)
                 self.isr.assign(registration.replicas)
@@ -140,7 +141,7 @@ class HostedPartition:
         self._commit_isr(registration.isr)
         self.maybe_advance_high_watermark(now_ms)
         if begins:
-            # Complete the fetches from the old epoch, so that their senders learn about the new epoch.
+            # Complete the fetches that have been waiting since the old epoch, so that followers and consumers learn about the new epoch.
             self.fetches.complete()
         self.host.mark_changed(self)
         return begins
@@ -219,7 +220,8 @@ class HostedPartition:
         """Revert to the committed ISR after the controller has definitively rejected the proposal."""
         if self.isr.pending is proposal:
             self._commit_isr(self.isr.committed)
-            # The high watermark may now advance, because it no longer depends on a replica that the rejected proposal would have added.
+            # The proposal was rejected, so the leader no longer has to wait for a replica that was about to join the ISR. This may let the
+            # high watermark advance.
             self.maybe_advance_high_watermark(now_ms)
 
     # --- the leader's log and the high watermark --------------------------------------------------
@@ -263,7 +265,9 @@ class HostedPartition:
         return info
 
     def maybe_advance_high_watermark(self, now_ms: float) -> bool:
-        """Advance the high watermark to the offset that every member of the maximal ISR has reached. O(replicas)."""
+        """Advance the high watermark to the highest offset that every member of the maximal ISR has reached. The cost is linear in the
+        number of replicas.
+        """
         isr = self.isr
         if not self.is_leader or len(isr.committed) < isr.min_size:
             return False
@@ -316,7 +320,7 @@ class HostedPartition:
                 self.fetches.wake_consumers(offset, self.log)
 
     def truncate_to(self, offset: int) -> None:
-        """Truncate the records that the leader does not have."""
+        """Truncate the log to remove records that the leader does not have."""
         self.log.truncate_to(offset)
         if self.future_log is not None:
             self.future_log.truncate_to(self.log.log_end_offset)
@@ -364,7 +368,8 @@ class HostedPartition:
             raise ApiError(Errors.NOT_LEADER_OR_FOLLOWER)
 
     def end_offset_for_epoch(self, epoch: int) -> tuple[int, int]:
-        """Return the largest epoch less than or equal to ``epoch``, and its end offset. Return (-1, -1) if all epochs are larger.
+        """Return the largest epoch less than or equal to ``epoch``, and its end offset. Return (-1, -1) if the end offset cannot be
+        determined.
 
         On the leader, the current epoch is included even if it has no records yet.
         """
@@ -378,7 +383,7 @@ class HostedPartition:
         return log.end_offset_for_epoch(epoch)
 
     def epoch_at(self, offset: int) -> int:
-        """The leader epoch in which the record at ``offset`` was or will be written; -1 if unknown."""
+        """Return the leader epoch in which the record at ``offset`` was or will be written, or -1 if it is unknown."""
         if self.is_leader and offset >= self.leader_epoch_start_offset:
             return self.leader_epoch
         return self.log.epoch_at(offset)

@@ -18,11 +18,11 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 
-# The possible outcomes of checking a partition for a fetch.
+# The possible results of checking whether a partition has anything to return to a fetch.
 NOTHING_NEW: Final = 0
 HAS_DATA: Final = 1
 MUST_ANSWER: Final = 2
-"""Respond without waiting, because of an error, a diverging log or a preferred read replica."""
+"""The fetch needs an immediate response, to report an error, a diverging log or a preferred read replica."""
 
 
 def note_follower_fetch(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, now_ms: float) -> int:
@@ -55,8 +55,8 @@ def note_follower_fetch(partition: HostedPartition, fetch: FetchOperation, item:
         partition.maybe_expand_isr(replica, now_ms)
     if moved:
         partition.maybe_advance_high_watermark(now_ms)
-    # Read the log end offset again. This fetch may have advanced the high watermark and completed a write, whose callback may have appended
-    # more records.
+    # Read the log end offset again, because it may have changed. If this fetch advanced the high watermark and completed a pending write,
+    # that write's callback may have appended more records.
     return HAS_DATA if offset < log.log_end_offset else NOTHING_NEW
 
 

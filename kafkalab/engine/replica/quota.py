@@ -35,12 +35,12 @@ class ReplicationQuota:
         self._samples: deque[list[float]] = deque()
         """The [start time in ms, byte count] of each sample window, oldest first."""
         self._throttled: dict[str, frozenset[int] | None] = {}
-        """The throttled partitions of each topic; None for all partitions."""
+        """Maps each topic to its throttled partitions. None means that all of the topic's partitions are throttled."""
 
     # --- throttled replicas ----------------------------------------------------------------------
 
     def throttle(self, topic: str, replicas: Sequence[str], node_id: int) -> None:
-        """Set a topic's throttled replicas, each as "partition:broker", or "*" for all."""
+        """Set a topic's throttled replicas. Each entry has the form "partition:broker", or is "*" to throttle all replicas."""
         if ALL in replicas:
             self._throttled[topic] = None
             return
@@ -89,7 +89,7 @@ class ReplicationQuota:
         return sum(size for _, size in self._samples) * 1000.0 / span_ms
 
     def is_exceeded(self) -> bool:
-        """Whether throttled replicas have to wait."""
+        """Whether the quota is exceeded, in which case throttled replicas must wait."""
         return self.rate() > self._limit()
 
     def wait_ms(self) -> float:

@@ -32,8 +32,9 @@ class ReplicaReader:
     def fetch(self, fetch: FetchOperation) -> None:
         """Respond to a fetch immediately, when enough data arrives, or at its deadline.
 
-        If a consumer fetches both known and unknown topics, the unknown topics do not cause an early response. This matches Kafka, and
-        keeps the consumer from retrying in a tight loop. Followers do not have this problem, because they back off from failed partitions.
+        If a consumer requests both known and unknown topics, the errors for the unknown topics do not trigger an immediate response. This
+        matches Kafka, and keeps the consumer from retrying in a tight loop. Followers do not have this problem, because they wait before
+        retrying a failed partition.
         """
         tracker = fetch.tracker
         must_answer = fetch.max_wait_ms <= 0 or fetch.min_bytes <= 0 or (not fetch.items and tracker is None)
@@ -42,7 +43,7 @@ class ReplicaReader:
         if fetch.is_follower:
             now_ms = self._clock.now_ms()
             for item in fetch.items:
-                # Skip the partition lookup if this fetch item already has an error. The item's topic name may now belong to a different
+                # If this entry already has an error, do not look up its partition. The topic name may have been reused by a different
                 # topic.
                 partition = None if item.error else partitions.get(item.key)
                 found = MUST_ANSWER if partition is None else note_follower_fetch(partition, fetch, item, now_ms)
@@ -83,8 +84,8 @@ class ReplicaReader:
     def _has_data(self, tracker: FollowerTracker) -> bool:
         """Whether records were appended to any partition in the follower's fetch session while the fetch was being handled.
 
-        This can happen if the fetch advances a high watermark and completes a write whose callback appends to other partitions. The fetch
-        is not watching those partitions yet, so it would miss the appends.
+        Handling the fetch can advance a high watermark and complete a pending write, and that write's callback may append to other
+        partitions. The fetch is not watching those partitions yet, so without this check it would miss the new records.
         """
         for item in tracker.dirty:
             partition = self._partitions.get(item.key)
@@ -111,7 +112,7 @@ class ReplicaReader:
         fetch.timer = self._clock.call_later(wait_ms, fetch.complete)
 
     def unpark(self, fetch: FetchOperation) -> None:
-        """Remove a fetch that is no longer waiting."""
+        """Remove a fetch from the delayed fetches once it is no longer waiting."""
         fetch.host = None
         if fetch.tracker is not None and fetch.tracker.waiting is fetch:
             fetch.tracker.waiting = None
@@ -167,7 +168,8 @@ class ReplicaReader:
                         size += n
                         left = left - n if n < left else 0
                 if left < 0:
-                    # A negative byte limit causes an error for the first partition only. The other partitions get a limit of zero.
+                    # If the request's size limit is negative, only the first partition gets an error. The remaining partitions are read
+                    # with a limit of zero.
                     left = 0
             results.append(result)
         return results, size

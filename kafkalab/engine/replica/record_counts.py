@@ -1,7 +1,7 @@
 """Counts the offsets that compaction removed, so that the UI can show how many records a log holds.
 
-The record count is not stored anywhere, so it is computed from the batch headers of the compacted segments. Each segment is read once. The
-same pass finds the oldest delete horizon and collects the offset gaps, up to a limit.
+The record count is not stored anywhere, so it is computed from the batch headers in the compacted segments. Each segment is scanned only
+once. The scan also finds the earliest delete horizon and collects a limited number of offset gaps.
 """
 
 from __future__ import annotations
@@ -59,8 +59,8 @@ class _Count:
 
 
 class RecordCounts:
-    """Counts and caches the number of removed offsets in each compacted segment. An unfinished count resumes in the next
-    telemetry sample.
+    """Counts the records that compaction removed from each segment, and caches the results. If counting does not finish within one
+    telemetry sample, it resumes in the next.
     """
 
     def __init__(self) -> None:
@@ -77,7 +77,9 @@ class RecordCounts:
         self._batches_left = BATCHES_PER_SAMPLE_MAX
 
     def empty_offsets(self, log: Log) -> dict[int, int] | None:
-        """Return the number of offsets without a record in each segment, keyed by base offset. Return None if counting is incomplete."""
+        """Return how many offsets in each segment no longer have a record, keyed by the segment's base offset. Return None if counting has
+        not finished yet.
+        """
         known = self._counts.pop(log.topic_partition, {})
         if not log.first_dirty_offset:
             return {}
@@ -114,7 +116,7 @@ class RecordCounts:
         return Remains(tuple(reversed(holes)), holes_from, min(horizons, default=-1))
 
     def forget(self, tp: TopicPartition) -> None:
-        """Drop the cached segment counts for a partition that is no longer reported to telemetry."""
+        """Drop a partition's cached counts when telemetry is no longer reported for it."""
         self._counts.pop(tp, None)
 
     def _finish(self, count: _Count, segment: Segment, start: int) -> bool:

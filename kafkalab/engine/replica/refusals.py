@@ -30,7 +30,7 @@ log = logging.getLogger(__name__)
 
 
 class RefusalLog:
-    """A rate-limited log of one broker's rejected batches."""
+    """Logs the batches that a broker rejects, with rate limiting."""
 
     def __init__(self, node_id: int, clock: Clock) -> None:
         self._node_id = node_id

@@ -1,4 +1,4 @@
-"""The broker registration lookups that replication needs."""
+"""Looks up the broker registration data that is needed for replication."""
 
 from __future__ import annotations
 

@@ -2,8 +2,9 @@
 
 Each fetch reports the follower's log end offset. A follower is *caught up* when that offset equals the leader's log end offset.
 
-Under continuous writes, the two offsets may never be equal. The leader therefore remembers its own log end offset at each fetch. If the
-next fetch reaches the remembered offset, the follower counts as caught up at the time of the earlier fetch (KAFKA-2350).
+If records are being written continuously, the follower's log end offset may never equal the leader's. The leader therefore saves its own
+log end offset on each fetch. If the follower has reached the saved offset by its next fetch, it is considered to have been caught up at the
+time of the earlier fetch (KAFKA-2350).
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ if TYPE_CHECKING:
 
 UNKNOWN_OFFSET: Final = -1
 UNKNOWN_BROKER_EPOCH: Final = -1
-"""The placeholder for a follower whose Fetch request version does not include a broker epoch."""
+"""The broker epoch used for a follower that sends an older Fetch version, which does not include the epoch."""
 NEVER_FETCHED: Final = -2
 """A placeholder broker epoch for a follower that has not fetched in this leader epoch."""
 
@@ -43,8 +44,8 @@ class RemoteReplica:
     def reset(self, now_ms: float, leader_end_offset: int, *, is_same_leader: bool, in_sync: bool) -> None:
         """Reset the state for a new leader epoch.
 
-        ISR members are considered caught up as of now. Other replicas must fetch first, so that a replica in an unknown state does not hold
-        back the high watermark.
+        ISR members are treated as caught up at the time of the reset. Other replicas are not considered caught up until they fetch, so that
+        a replica in an unknown state does not hold back the high watermark.
         """
         self.tracker = None
         if not in_sync:

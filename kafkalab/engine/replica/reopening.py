@@ -13,7 +13,7 @@ FIRST_DELAY_MS: Final = 1_000.0
 DELAY_MAX_MS: Final = 60_000.0
 
 ReplicaKey = tuple[str, int]
-"""Topic name and partition."""
+"""Identifies a replica by its topic name and partition index."""
 
 
 class Reopening:
@@ -51,6 +51,6 @@ class Reopening:
             timer.cancel()
 
     def close(self) -> None:
-        """Cancel all attempts."""
+        """Cancel all scheduled attempts to reopen replicas."""
         for key in list(self._timers):
             self.forget(key)

@@ -49,7 +49,7 @@ class SegmentLists:
     def tell(self, log: Log, empty: Mapping[int, int] | None) -> None:
         """Report a log's segments to telemetry.
 
-        ``empty`` maps each segment to the number of its offsets that have no record. It is None if those offsets were not counted.
+        ``empty`` gives the number of offsets in each segment that no longer have a record, or is None if they have not been counted.
         """
         segments, config = log.segments()[-SEGMENTS_REPORTED_MAX:], log.config
         older = self._report_older(log.topic_partition, segments, empty or {})
@@ -75,8 +75,8 @@ class SegmentLists:
         self._sink.level(SegmentsKey(self._node_id, *tp), None)
 
     def _report_older(self, tp: TopicPartition, segments: list[SegmentInfo], empty: Mapping[int, int]) -> int:
-        """Report the closed segments to telemetry, unless the previously reported list is still valid. Return how many of ``segments`` the
-        list covers.
+        """Report the inactive segments to telemetry, unless the previous report is still valid. Return how many entries in ``segments`` are
+        covered by the report.
         """
         if len(segments) <= SEGMENTS_SAMPLED_MAX:
             self._clear_older(tp)

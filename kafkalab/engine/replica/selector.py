@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 def nearest_by_rack(
     brokers: Mapping[int, BrokerRegistration], leader_id: int, rack: str, candidates: Iterable[RemoteReplica]
 ) -> int | None:
-    """Return the most caught-up follower in ``rack``, or None if the rack contains the leader or has no follower."""
+    """Return the most up-to-date follower in ``rack``. Return None if the leader is in that rack, or if no follower is."""
 
     def is_in_rack(broker_id: int) -> bool:
         broker = brokers.get(broker_id)

@@ -1,8 +1,9 @@
 """Tracks which partitions in a follower's fetch session have changed, so that a fetch does not have to scan every partition.
 
-A session may hold thousands of partitions, but most fetches involve only a few. When a partition changes, it is marked *dirty* in every
-follower session that contains it. A change is an append, or a new high watermark, leader epoch, ISR or log start offset. A fetch reads the
-dirty partitions plus the partitions listed in the request. A partition becomes clean once all changes have been sent to the follower.
+A session may hold thousands of partitions, but most fetches involve only a few. A partition changes when records are appended, or when it
+gets a new high watermark, leader epoch, ISR or log start offset. It is then marked *dirty* in every follower session that contains it. A
+fetch reads the dirty partitions plus the partitions listed in the request. A partition becomes clean once all changes have been sent to the
+follower.
 
 While a partition is clean, the follower is at the leader's log end offset. Every fetch in the session then confirms that the follower is
 still caught up (:meth:`RemoteReplica.caught_up_at`).
@@ -49,13 +50,13 @@ class FollowerTracker:
         self.dirty[item] = None
 
     def track(self, item: FetchItem, tracked: TrackedItems) -> None:
-        """Subscribe a fetch session entry to its partition, so that every change to the partition marks the entry as dirty."""
+        """Link a fetch session entry to its partition, so that the entry is marked dirty whenever the partition changes."""
         self.untrack(item)
         self._tracked_in[item] = tracked
         tracked[item] = self
 
     def untrack(self, item: FetchItem) -> None:
-        """Unsubscribe a fetch session entry from changes to its partition."""
+        """Unlink a fetch session entry from its partition, so that changes no longer mark the entry as dirty."""
         tracked = self._tracked_in.pop(item, None)
         if tracked is not None:
             del tracked[item]

@@ -47,7 +47,7 @@ class ReplicaUpkeep:
         return self._log.log_end_offset, self._partition.high_watermark
 
     def read(self, offset: int, max_bytes: int) -> LogPiece:
-        """Read the batches at an offset, even above the high watermark."""
+        """Read batches starting at the given offset, including batches above the high watermark."""
         return read_piece(self._log, self._partition.high_watermark, offset, max_bytes)
 
     def roll(self) -> None:

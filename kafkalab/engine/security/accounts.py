@@ -40,8 +40,8 @@ class Accounts:
         self._clock = clock
         self._own_login = own_login
         self._salt = salt
-        # Cache derived credentials. Each derivation takes milliseconds, so without the cache an unauthenticated client could use up CPU
-        # time by forcing repeated derivations.
+        # Cache the derived credentials. Deriving them takes milliseconds, so without a cache an unauthenticated client could tie up the CPU
+        # with repeated login attempts.
         self._derived = lru_cache(DERIVED_KEPT_MAX)(self._derive)
 
     def find(self, mechanism: str, name: str, is_token: bool) -> Account:

@@ -1,4 +1,4 @@
-"""Records, logs and reports a node's authorization denials. Memory usage is bounded."""
+"""Tracks, logs and reports the requests that a node's authorizer denies. Memory usage is bounded."""
 
 from __future__ import annotations
 
@@ -68,7 +68,8 @@ class Audit:
     def _drop_one(self) -> None:
         """Evict one recorded denial to make room.
 
-        Remove the oldest entry of the principal that has the most entries, so that one client cannot displace other clients' denials.
+        Find the principal with the most entries and remove its oldest one, so that a single client cannot push out the entries for other
+        clients.
         """
         ((principal, kept),) = self._kept_of.most_common(1)
         oldest = next(action for action in self._refusals if action.principal == principal)

@@ -1,7 +1,7 @@
 """Authorizes operations like Kafka's StandardAuthorizer (KIP-801).
 
-Super users may do everything. For other principals, a DENY ACL takes precedence over an ALLOW ACL. If neither matches, the action is
-denied, unless the resource has no ACLs at all and ``allow.everyone.if.no.acl.found`` is set.
+Super users may perform any operation. For other principals, a DENY ACL takes precedence over an ALLOW ACL. If neither matches, the action
+is denied, unless the resource has no ACLs at all and ``allow.everyone.if.no.acl.found`` is set.
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ class Authorizer:
         return principal in self._super_users
 
     def denial(self, action: AclAction) -> Denial | None:
-        """The reason the action is denied; None if it is allowed."""
+        """Return the reason why the action is denied, or None if it is allowed."""
         if action.principal in self._super_users:
             return None
         if not self._is_loaded:

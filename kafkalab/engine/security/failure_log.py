@@ -18,7 +18,9 @@ from kafkalab.engine.telemetry.identity import UNIDENTIFIED, ClientIdentity
 
 INTERVAL_MS: Final = 10_000.0
 DISTINCT_MAX: Final = 50
-"""The maximum number of distinct failures to track per interval. Additional failures are grouped by reason only."""
+"""The maximum number of distinct handshake failures to track in each reporting interval. Beyond this limit, failures with the same reason
+are counted together.
+"""
 
 
 class FailureLog:
@@ -33,7 +35,9 @@ class FailureLog:
         self._sink = sink
         self._is_outgoing = is_outgoing
         self._repeated: dict[tuple[str, ...], HandshakeFailed | None] = {}
-        """Maps each failure reported in the current interval to its latest recurrence, or to None if it has not recurred."""
+        """The failures that have already been reported in the current interval. If a failure has occurred again since then, its value is
+        the latest event. Otherwise the value is None.
+        """
 
     def report(self, error: HandshakeError, peer: Address, client_id: str = "", identity: ClientIdentity = UNIDENTIFIED) -> None:
         """Report a new failure immediately, or count a repeated failure for a later report."""

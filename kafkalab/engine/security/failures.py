@@ -34,7 +34,7 @@ class Reason(StrEnum):
 
 
 class HandshakeError(Exception):
-    """A failed handshake. The message explains the problem and its fix, and never contains a password or token.
+    """Raised when a handshake fails. The message explains the problem and how to fix it, and never contains a password or token.
 
     :param user: the user name that the client sent, if any.
     :param answer: the less detailed message that Kafka sends to the client. If empty, the client gets the generic message.

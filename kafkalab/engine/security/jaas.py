@@ -91,7 +91,8 @@ def jaas_sections_of(java_options: str) -> tuple[str, dict[str, list[LoginModule
 def _jaas_path(java_options: str) -> str:
     """Extract the JAAS file path from the Java options.
 
-    As in Java, the last occurrence wins, and the value can be a ``file:`` URL or start with a second ``=``.
+    As in Java, the last value wins if the option is repeated. The path can be given as a ``file:`` URL, and the option can use ``==``
+    instead of ``=``.
     """
     try:
         options = split_java_options(java_options)

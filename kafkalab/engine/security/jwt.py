@@ -1,4 +1,4 @@
-"""Validates OAUTHBEARER tokens like Kafka's two validators: signed tokens (KIP-768), and unsecured tokens for development."""
+"""Validates OAUTHBEARER tokens in the same way as Kafka. Both signed tokens (KIP-768) and unsecured development tokens are supported."""
 
 from __future__ import annotations
 
@@ -82,8 +82,8 @@ class UnsecuredTokens:
         if header.get("alg") != "none" or not token.endswith("."):
             raise TokenRefused(f"The token is signed, but the listener only accepts unsecured tokens. Set {JWKS_URL} on the broker.")
         user = _user(claims, self._options.get("unsecuredValidatorPrincipalClaimName") or "sub")
-        # Add 1 ms because the wall clock is rounded down. Otherwise, a token that a local client issued within the same millisecond would
-        # appear to come from the future.
+        # Add 1 ms because the wall-clock time is rounded down. Otherwise, a token that a local client issued within the same millisecond
+        # would appear to have been issued in the future.
         expires_ms = _check_times(claims, user, "iat", (self._clock.wall_ms() + 1) / 1000, self._skew_s)
         scope = claims.get(self._options.get("unsecuredValidatorScopeClaimName") or "scope")
         required = self._options.get("unsecuredValidatorRequiredScope", "").split()

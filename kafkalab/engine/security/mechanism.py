@@ -28,7 +28,7 @@ class SaslClient(Protocol):
 
 
 class SaslStep(NamedTuple):
-    """The server's result for one client message."""
+    """The result of processing one SASL message on the server."""
 
     challenge: bytes
     principal: Principal | None = None

@@ -53,7 +53,7 @@ class Principal:
 
 
 ANONYMOUS: Final = Principal(USER, "ANONYMOUS")
-"""The principal of clients that present neither a certificate nor SASL credentials."""
+"""The principal assigned to clients that present neither a certificate nor SASL credentials."""
 
 
 def _compact(text: str) -> bytes:

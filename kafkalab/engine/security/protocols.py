@@ -1,4 +1,4 @@
-"""The security protocols of listeners."""
+"""The security protocols that a listener can use."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from kafkalab.engine.common.config import BrokerConfig
 
 
 class SecurityProtocol(IntEnum):
-    """A security protocol. The value is its id in node registrations."""
+    """A security protocol. The enum value is the protocol id used in node registrations."""
 
     PLAINTEXT = 0
     SSL = 1
@@ -29,7 +29,7 @@ class SecurityProtocol(IntEnum):
 def protocol_in(protocol_map: str, listener_name: str) -> SecurityProtocol:
     """Look up a listener's protocol in a valid ``listener.security.protocol.map``.
 
-    If the listener is not in the map, use the protocol with the same name, or else PLAINTEXT.
+    If the listener is not in the map, treat its name as a protocol name. Fall back to PLAINTEXT if there is no such protocol.
     """
     for pair in protocol_map.upper().split(","):
         name, _, protocol = pair.partition(":")

@@ -15,10 +15,10 @@ from kafkalab.engine.security.scram import ScramClient
 
 
 def sasl_client(mechanism: str, options: Mapping[str, str], *, nonce: str, now_ms: int, token: str | None = None) -> SaslClient:
-    """Create a SASL client for one authentication.
+    """Create a SASL client for a single authentication attempt.
 
     :param options: the JAAS login module's options.
-    :param nonce: fresh random text without commas.
+    :param nonce: a newly generated random string that contains no commas.
     :param token: for OAUTHBEARER, an identity provider's token. If omitted, an unsecured token is built from the options.
     :raises ConfigError: if the mechanism is not implemented or an option is missing.
     """
@@ -45,7 +45,7 @@ def unsecured_token(options: Mapping[str, str], now_ms: int) -> str:
     if not claims.get(subject):
         needed = f'sasl.oauthbearer.token.endpoint.url, or unsecuredLoginStringClaim_{subject}="NAME" in {JAAS_CONFIG}'
         raise ConfigError(JAAS_CONFIG, None, f"{OAUTHBEARER} authentication requires {needed}")
-    # The first character of a list claim specifies the delimiter.
+    # In a list-valued JWT claim option, the first character is the delimiter that separates the items.
     claims |= {
         name: text[1:].split(text[0]) if text[1:] else []
         for name, text in _with_prefix_removed(options, "unsecuredLoginListClaim_").items()

@@ -50,7 +50,7 @@ class Acceptor:
 
     @property
     def port(self) -> int:
-        """The port of the listener."""
+        """The port that the listener is bound to."""
         port: int = self._sockets[0].getsockname()[1]
         return port
 

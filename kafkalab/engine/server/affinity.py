@@ -16,7 +16,9 @@ from time import monotonic
 from typing import Final
 
 LEASE_S: Final = 1.0
-"""After this time all threads are unpinned, so that the OS can move them off a core that another process needs."""
+"""How long threads stay pinned to a CPU core. They are then all unpinned, so that the OS can move them if another process needs the
+core.
+"""
 _CORE_FIELD: Final = 36
 """The index of the ``processor`` field in proc_pid_stat(5), counting from the field after the thread name."""
 

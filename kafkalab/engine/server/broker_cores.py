@@ -156,7 +156,8 @@ class BrokerCores:
             verifier=TransactionVerifier(
                 config=config,
                 clock=clock,
-                # Do not share connections with transaction marker requests, which block until the markers are fully replicated.
+                # Use separate connections for transaction verification, because transaction marker requests block their connection until
+                # the markers are fully replicated.
                 network=connections.network(f"{name}-verification", address_of),
                 partition=self.replica_manager.partition,
                 coordinator_of=self.transactions.coordinator_of,
@@ -224,7 +225,7 @@ class BrokerCores:
     # --- metadata and settings -----------------------------------------------------------------
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
-        """Pass new metadata to the components in dependency order."""
+        """Publish a metadata update to the broker's components, in dependency order."""
         if self._authorizer is not None:
             self._authorizer.publish(delta, image)
         self.replica_manager.apply(delta, image)

@@ -39,15 +39,15 @@ log = logging.getLogger(__name__)
 WAITING_BYTES_MAX: Final = 65_536
 """While a request is in progress, reading pauses once this much additional data is buffered."""
 WATCHED_BYTES_MAX: Final = 16 << 20
-"""The read-ahead limit while a fault rule is holding the current request. The limit is high because a disconnect can be detected only after
-all earlier data has been read.
+"""The maximum amount of additional input to buffer while a fault rule is holding the current request. The limit is high because a
+disconnect cannot be detected until all the data before it has been read.
 """
 TURN_REQUESTS_MAX: Final = 64
 """The maximum number of consecutive requests to handle before yielding to other connections."""
 SMALL_PIECE_BYTES: Final = 1_024
 """Received chunks below this size are merged to reduce per-object overhead."""
 GATHERED_REQUEST_BYTES_MAX: Final = 4_096
-"""The maximum size of a Produce request whose response can be coalesced. When several such requests arrive together, their responses are
+"""The maximum Produce request size for response coalescing. When several requests within this limit arrive together, their responses are
 sent in one socket write.
 """
 
@@ -73,7 +73,7 @@ def explain_size(prefix: bytes, size: int, max_bytes: int) -> tuple[str, str]:
 
 
 class ConnectionOwner(Protocol):
-    """The listener interface that an accepted connection needs."""
+    """The interface through which a connection communicates with the listener that accepted it."""
 
     name: str
     router: Router
@@ -81,8 +81,8 @@ class ConnectionOwner(Protocol):
     clock: Clock
     max_request_bytes: int
     has_ended: bool
-    """Whether the listener has closed its connections. Connections already closed by the client are no longer tracked by the listener, so
-    they must check this flag themselves.
+    """Whether the listener has closed all of its connections. The listener stops tracking a connection once the client disconnects, so such
+    a connection must check this flag itself.
     """
 
     def connected(self, connection: ServerConnection) -> None:
@@ -127,20 +127,20 @@ class ServerConnection(asyncio.Protocol):
 
         One socket write costs about as much as handling a small Produce request.
         """
-        # The causes of backpressure: the transport's buffer is full, or the file sender is blocked.
+        # Sending can be blocked for two reasons: the transport's buffer is full, or the file sender is waiting for the client to read.
         self._transport_is_full = False
         self._files_are_blocked = False
         self._taken_bytes_seen = 0
         self._transport: asyncio.Transport | None = None
         self._files: FileSender | None = None
         self._closing: asyncio.Transport | None = None
-        """Holds the transport after :meth:`end` is called, while it flushes its buffer and closes."""
+        """The transport that is still flushing its buffer and closing after a call to :meth:`end`."""
         self._awaited: set[Literal["admission", "identity"]] = set()
-        """The steps that must finish before the first request is handled: admission under the connection quotas, and client
-        identification.
+        """The steps that must finish before the first request is handled: passing the connection quota checks and identifying the
+        client.
         """
         self.identification: Identification | None = None
-        """The client identification in progress. None once the client has been identified."""
+        """The state used to identify the client application. None once the client has been identified."""
         self._is_throttled = False
         """Whether the client is throttled for exceeding a quota."""
         self._throttle_timer: Timer | None = None
@@ -201,7 +201,7 @@ class ServerConnection(asyncio.Protocol):
     def party(self) -> int | None:
         """The remote node's id, or :data:`~kafkalab.engine.faults.network.CLIENTS` for a client. None until the first request arrives."""
         if self.info.stats.requests:
-            # The dict is in insertion order, so its first key belongs to the first request.
+            # Dicts preserve insertion order, so the first entry gives the API key of the connection's first request.
             first_api_key, _ = next(iter(self.info.stats.apis))
             return party_of(self.client_id, first_api_key, on_controller=self.is_on_controller)
         return self.party_of(self.first_bytes)
@@ -212,7 +212,7 @@ class ServerConnection(asyncio.Protocol):
 
     @property
     def first_bytes(self) -> bytes:
-        """The bytes of the first request received so far. Empty once the request is complete."""
+        """The part of the first request that has arrived so far. Empty once the request is complete."""
         return b"" if self.info.stats.requests else b"".join(self._pieces)
 
     @property
@@ -320,7 +320,7 @@ class ServerConnection(asyncio.Protocol):
         """Called when a partially sent response cannot be completed, which makes the connection unusable."""
         log.info("dropped connection %d from %s: %s", self._id, self.info.client_host, error)
         if self.tap is not None:
-            # The file sender has already discarded its unsent data. Record which side caused the failure.
+            # The file sender has already discarded its unsent data. Record whether the client or the broker caused the failure.
             self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
         self._record_close(None, error, is_by_client=False)
         self.drop()
@@ -329,7 +329,7 @@ class ServerConnection(asyncio.Protocol):
 
     @property
     def _is_blocked(self) -> bool:
-        """Whether the client must read responses before more can be sent."""
+        """Whether sending is blocked until the client reads the earlier responses."""
         return self._transport_is_full or self._files_are_blocked
 
     @property
@@ -340,7 +340,7 @@ class ServerConnection(asyncio.Protocol):
         return self._request is not None or self._transport_is_full or self._files_are_blocked or self._is_throttled
 
     def mute(self, duration_ms: float) -> None:
-        """Process no new requests for this duration (KIP-219)."""
+        """Pause request processing for the given duration (KIP-219)."""
         self._is_throttled = True
         if self.tap is not None:
             self.tap.muted(duration_ms)
@@ -405,7 +405,7 @@ class ServerConnection(asyncio.Protocol):
         self._apply_backpressure()
 
     def ruled(self) -> None:
-        """Called when a fault rule's effect on the current request changes."""
+        """Called when there is a change in how a fault rule affects the current request."""
         if self.tap is not None:
             self.tap.ruled()
 
@@ -531,7 +531,8 @@ class ServerConnection(asyncio.Protocol):
         """Pause reading while the buffer is full, unless an incomplete frame needs more data."""
         pause = self._have >= max(WAITING_BYTES_MAX if self._on_gone is None else WATCHED_BYTES_MAX, self._need)
         if self.identification is not None and self.identification.is_looking_up:
-            # Pause reading during the process lookup. Otherwise, a disconnect could be processed before the client's first request.
+            # Pause reading while the client's process is being looked up. Otherwise, a disconnect could be handled before the client's
+            # first request.
             pause = True
         if pause is not self._reading_paused and self._transport is not None:
             self._reading_paused = pause
@@ -623,7 +624,7 @@ class ServerConnection(asyncio.Protocol):
         return self.info.stats.bytes_out - waiting - sum(map(len, self._gathered or ()))
 
     def _record_close(self, transport: asyncio.Transport | None, error: Exception | None, *, is_by_client: bool) -> None:
-        """Record that no more data will reach the client."""
+        """Record that the connection has closed and can no longer deliver data to the client."""
         self.receipt.closed(self, transport, error)
         if self.tap is not None:
             self.tap.closed()

@@ -32,7 +32,7 @@ CLOSED_KEPT_MAX: Final = 64
 
 
 class LevelSampler:
-    """Samples the counters of connections, at most every :data:`CONNECTION_INTERVAL_MS`."""
+    """Samples connection counters at most once every :data:`CONNECTION_INTERVAL_MS`."""
 
     def __init__(
         self,
@@ -42,7 +42,7 @@ class LevelSampler:
         record_bytes: Callable[[], tuple[int, int]],
         networks: Sequence[NodeNetwork] = (),
     ) -> None:
-        """:param record_bytes: returns the total record bytes (produced, fetched) for this node's clients.
+        """:param record_bytes: returns the total number of record bytes that this node's clients have produced and fetched, as a pair.
         :param networks: the node's outbound connections, which carry follower fetches.
         """
         self._node_id = node_id

@@ -1,7 +1,8 @@
 """Enforces Kafka's connection limits on a node.
 
-- ``max.connections`` counts connections on all listeners. At the limit, a new connection waits until another closes. The inter-broker
-  listener is exempt if there are other listeners. To make room, the least recently used connection on those listeners is closed.
+- ``max.connections`` limits the total across all listeners. At the limit, a new connection waits until another closes. If there are several
+  listeners, connections to the inter-broker listener do not wait. Instead, the least recently used connection on another listener is closed
+  to make room.
 - ``max.connections.per.ip`` and its overrides: connections over the limit are rejected.
 - ``max.connection.creation.rate``: connections over the rate are delayed.
 - The per-IP client quota ``connection_creation_rate``: connections over the rate are closed after a delay.
@@ -102,13 +103,13 @@ class Gate:
         self._quotas = quotas
         self._waiting: dict[CountedConnection, None] = {}
         self._due_ms: float | None = None
-        """The time at which the rate limits will admit the next waiting connection. None until that connection has been counted toward the
-        rate.
+        """The earliest time at which the next waiting connection can be admitted without exceeding the rate limits. None until that
+        connection has been counted toward the rate.
         """
         self._has_told = False
 
     def arrive(self, connection: CountedConnection) -> None:
-        """Admit, delay or reject an accepted connection."""
+        """Admit, delay or reject a new connection."""
         if len(self._waiting) >= self._quotas.waiting_max:
             connection.close(REFUSED, f"{len(self._waiting)} connections are waiting to be accepted (socket.listen.backlog.size)")
             return
@@ -154,7 +155,7 @@ class Gate:
 
 
 class ConnectionQuotas:
-    """The connection count and rate limits shared by all of a node's listeners."""
+    """The limits on the number of connections and the connection rate. They are shared by all of a node's listeners."""
 
     def __init__(
         self,
@@ -257,7 +258,7 @@ class ConnectionQuotas:
         return max(delay_ms, self._rate.delay_ms(self._config.get_int(RATE), now_ms))
 
     def obstacle(self, gate: Gate) -> str | None:
-        """Describe the limit that another connection would exceed; None if there is room."""
+        """Describe the limit that would be exceeded by admitting one more connection. Return None if the connection can be admitted."""
         limit = self._config.get_int(MAX)
         if not self._is_exempt(gate) and self._count() >= limit:
             return f"{self._count()} connections are open ({MAX})"

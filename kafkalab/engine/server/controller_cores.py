@@ -33,7 +33,8 @@ if TYPE_CHECKING:
 class ControllerCores:
     """Registers the controller's components as metadata publishers, and adds the controller listener.
 
-    :param bootstrap: the bootstrap records from storage formatting. The first active controller writes them to the metadata log.
+    :param bootstrap: the bootstrap records created when the storage was formatted. The first active controller writes them to the metadata
+        log.
     """
 
     def __init__(
@@ -50,7 +51,7 @@ class ControllerCores:
         clock, rng = context.machine.clock, context.machine.rng
         is_migrating = spec.mode is not MetadataMode.KRAFT
         if is_migrating:
-            # Imported here, so that a KRaft cluster loads no ZooKeeper code.
+            # Import lazily so that a KRaft cluster does not load any ZooKeeper code.
             from kafkalab.engine.server.zookeeper.migration import start_driver
             from kafkalab.engine.zookeeper.migration.driver import BOOTSTRAP_RECORDS
 
@@ -109,7 +110,7 @@ class ControllerCores:
         loader.add_publisher(self._registrar)
 
     def _is_caught_up(self, raft: RaftNode) -> bool:
-        """Whether the image includes all records committed before this node started.
+        """Whether the metadata image includes all records committed before this node started.
 
         This is true once the image contains the node's own registration. A follower's high watermark is not a reliable indicator, because
         it is capped at the follower's log end offset.

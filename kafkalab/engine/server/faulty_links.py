@@ -4,7 +4,7 @@ A node without link faults has no wrappers and no overhead. When a link is block
 protocol and transport of each connection on that link. The wrapper removes itself once the fault is gone and all held data has been
 delivered.
 
-Between two nodes, the receiving node applies the fault. That node holds back both data and connection closes, so the sender notices the
+On a link between two nodes, the receiving node applies the fault. It holds back both data and close events, so the sender can detect the
 fault only through timeouts. A connection to an isolated node is never opened.
 
 KafkaLab cannot inject faults inside a client, so the node also holds back the data that it sends to clients. The OS accepts connections
@@ -53,7 +53,7 @@ _CLIENT_ASKS: Final = frozenset({ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.DE
 
 
 def party_of(client_id: str, api_key: int, *, on_controller: bool) -> int:
-    """Return the remote node's id, based on the client id and first request, or :data:`CLIENTS` if the peer is not a node."""
+    """Identify the remote peer from its client id and first request. Return its node id, or :data:`CLIENTS` if the peer is not a node."""
     if not on_controller:
         is_letter = api_key == ApiKey.PRODUCE and client_id.endswith("-dead-letters")
         peer = PEER.fullmatch(client_id) if api_key in _PEER_ASKS or is_letter or api_key == ApiKey.SASL_HANDSHAKE else None
@@ -93,7 +93,7 @@ class Subject(Protocol):
 
     @property
     def first_bytes(self) -> bytes:
-        """The bytes of the first request received so far. Empty once the request is complete."""
+        """The part of the first request that has arrived so far. Empty once the request is complete."""
 
     def reroute(self, transport: asyncio.Transport, *, sends_files: bool) -> None:
         """Switch to this transport. ``sends_files`` specifies whether ``sendfile`` may bypass the transport and write directly to the
@@ -134,7 +134,8 @@ class FaultyLink(asyncio.Protocol):
         self._incoming = LinkQueue(links.chance)
         self._outgoing = LinkQueue(links.chance)
         self._timer: asyncio.TimerHandle | None = None
-        # Treat a new connection as reading, even though the event loop does not start reading from it until the next iteration.
+        # Assume that reading is enabled on a new connection, even though the event loop does not start reading from it until the next
+        # iteration.
         self._subject_reads = is_new or transport.is_reading()
         self._has_begun = not is_new
         self._subject_has_ended = False
@@ -155,7 +156,7 @@ class FaultyLink(asyncio.Protocol):
     # --- rules ---------------------------------------------------------------------------------
 
     def refresh(self) -> None:
-        """Apply the current faults."""
+        """Apply the current link faults to this connection."""
         faults, now_ms = self._links.faults, self._links.clock.now_ms()
         party = self._party
         self._incoming.set_fault(None if party is None else faults.incoming(party), now_ms)
@@ -169,7 +170,7 @@ class FaultyLink(asyncio.Protocol):
         self._deliver_due()
 
     def _deliver_due(self) -> None:
-        """Deliver any delayed data and close events that are due, and set a timer for the remainder."""
+        """Deliver the data and close events whose delay has elapsed, and set a timer for the rest."""
         if self._is_moving:
             # This is a reentrant call from the wrapped protocol, and the loop below is already running.
             return

@@ -13,7 +13,7 @@ _UNKNOWN: Final = (0, 0)
 
 
 class FeatureGuard:
-    """A metadata publisher that checks whether this node supports the finalized feature levels.
+    """A metadata publisher that checks whether this node supports the cluster's finalized feature levels.
 
     A controller checks every feature. A broker checks only ``metadata.version``, which determines the format of metadata records.
     """

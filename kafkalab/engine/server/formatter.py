@@ -243,7 +243,7 @@ def _shown(records: Sequence[MetadataRecord], release: MetadataVersion) -> str:
     texts = [
         f"ApiMessageAndVersion(FeatureLevelRecord(name='{record.name}', featureLevel={record.feature_level}) at version 0)"
         if isinstance(record, FeatureLevelRecord)
-        # Omit the salt and keys, which would help an attacker guess the password.
+        # Omit the SCRAM salt and keys, which would help an attacker guess the password.
         else f"ApiMessageAndVersion(UserScramCredentialRecord(name='{getattr(record, 'name', '')}') at version 0)"
         for record in records
     ]

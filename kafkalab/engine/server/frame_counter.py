@@ -1,4 +1,4 @@
-"""Counts size-prefixed frames in a byte stream without keeping them."""
+"""Counts the size-prefixed frames in a byte stream without buffering them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class FrameCounter:
         self._missing = 0  # bytes remaining in the current frame
 
     def feed(self, data: bytes) -> None:
-        """Process the next bytes of the stream, which may be split anywhere."""
+        """Process the next chunk of the stream. Chunks do not have to be aligned with frame boundaries."""
         data, at = self._prefix + data, 0
         while True:
             if not self._missing:

@@ -1,6 +1,6 @@
 """Tracks one connection's responses for the ledger, which accounts for produced and consumed records.
 
-Each response is first appended to a list. Once responses are known to have been delivered, they are summarized as offset ranges. A batch is
+Responses are buffered in a list until they are known to have been delivered, and are then summarized as offset ranges. A record batch is
 reported to the ledger individually only if it failed or could be a retry. Retries are expected right after an error, on a new connection,
 and after a leader change.
 """
@@ -59,8 +59,8 @@ The ledger needs them to detect duplicates, because a retry on the new connectio
 """
 WATCHED_BATCHES: Final = 512
 WATCHED_UNIT_BITS: Final = 14
-"""When producer retries are likely, up to ``WATCHED_BATCHES`` batches are reported to the ledger individually. Every 16 KiB of data counts
-as an extra batch, which caps the reported data at about 8 MiB.
+"""When a producer is likely to be retrying, up to ``WATCHED_BATCHES`` of its batches are reported to the ledger individually. Each 16 KiB
+of data counts as one more batch toward that limit, so at most about 8 MiB is reported.
 """
 
 _SEQUENCE_ERRORS: Final = frozenset({Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.UNKNOWN_PRODUCER_ID})
@@ -68,10 +68,12 @@ _SEQUENCE_ERRORS: Final = frozenset({Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors
 _PRODUCE: Final = ApiKey.PRODUCE
 _FETCH: Final = ApiKey.FETCH
 _ProduceResponse = tuple[int, int, float, Sequence[ProduceResult]]
-"""A Produce response: its end position in the output stream, its request number, its time and its results."""
+"""A tracked Produce response, as a tuple of (end position in the output stream, request number, timestamp, produce results)."""
 _FetchResults: TypeAlias = "tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]]"
 _Fetched = tuple[int, float, HostedPartition, int, int, int, Sequence[tuple[int, int]] | None]
-"""A fetch result: stream position, time, partition, leader epoch, start and end offsets, and offset gaps if known."""
+"""A tracked fetch result. It holds the position in the connection's output stream, the timestamp, the partition, the leader epoch, the
+start and end offsets, and any known offset gaps.
+"""
 
 
 class AccountedConnection(SendingConnection, Protocol):
@@ -105,7 +107,7 @@ class _WrittenRanges:
 
 
 class _ReadRun:
-    """Consecutive fetches of a partition in one leader epoch."""
+    """A series of consecutive fetches from one partition within the same leader epoch."""
 
     __slots__ = ("at_ms", "end", "holes", "is_vague", "last_ms", "last_start", "leader_epoch", "start")
 
@@ -118,7 +120,7 @@ class _ReadRun:
 
 
 class LedgerAccount:
-    """Tracks the records that one connection writes and reads, for the ledger.
+    """Tracks the records produced and fetched over one connection, so that they can be reported to the ledger.
 
     The ``on_changed`` callback arranges for :meth:`collect` to be called when the next ledger report is built.
     """
@@ -135,7 +137,7 @@ class LedgerAccount:
         self._fold_at_count = FOLD_ANSWERS
         self._fold_at_bytes = FOLD_BYTES
         self._last_in_doubt_request = -1
-        """The number of the latest request whose response was reported to the ledger as undelivered."""
+        """The request number of the most recent response that was reported to the ledger as undelivered."""
         self._lanes: dict[tuple[str, int], _WrittenRanges] = {}
         self._gaps: dict[tuple[str, int], deque[tuple[StoredBatch, int]]] = {}
         """Idempotent batches that were appended to the log even though the producer got a retriable error. Each batch is paired with its
@@ -175,7 +177,7 @@ class LedgerAccount:
             self._on_changed(self)
 
     def closed(self, *, is_by_client: bool) -> None:
-        """Record that no more data will reach the client."""
+        """Record that the connection has closed and can no longer deliver data to the client."""
         if self._is_closed:
             return
         self._is_closed = True
@@ -234,14 +236,14 @@ class LedgerAccount:
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
         self._maybe_detach()
-        # A closed connection may still have requests to process. If so, keep it scheduled for the next ledger report. Otherwise, those
-        # requests would be missed if the node were killed, because the final report includes only open and scheduled connections.
+        # If a closed connection still has requests to process, keep it scheduled for the next ledger report. When a node is killed, its
+        # final report covers only connections that are open or scheduled, so those requests would otherwise be missed.
         is_at_work = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
         return is_at_work or bool(self._answers or self._last_answers or self._fetches)
 
     def _maybe_detach(self) -> None:
-        """Detach this account from its connection once the connection is finished. This breaks a reference cycle, so both objects are freed
-        immediately.
+        """Detach this object from the connection once the connection is closed and has no requests left. This breaks a reference cycle, so
+        both objects are freed immediately.
         """
         if self._is_closed and self._connection.request is None and not self._connection.waiting_bytes():
             self._connection.account = None
@@ -265,8 +267,8 @@ class LedgerAccount:
         receipt = self._connection.receipt
         certain = delivered = receipt.delivered_bytes(self._connection) if answers else 0
         if receipt.is_reset and answers and answers[0][1] > self._last_in_doubt_request:
-            # Also count responses that were accepted by the client's OS. A client with many requests in flight may have read those
-            # responses without sending a new request that would confirm receipt.
+            # Also treat responses as delivered if the client's OS accepted them. A new request normally confirms receipt, but a client with
+            # many requests in flight may read responses without sending one.
             delivered = max(certain, receipt.accepted_bytes)
         count = len(answers) if answers and answers[-1][0] <= delivered else sum(answer[0] <= delivered for answer in answers)
         folded, self._answers = answers[:count], answers[count:]
@@ -326,9 +328,9 @@ class LedgerAccount:
         return lane
 
     def _acknowledge_gaps(self, key: tuple[str, int], later: StoredBatch) -> None:
-        """Mark earlier failed batches as acknowledged.
+        """Mark an idempotent producer's earlier failed batches as acknowledged, now that a later batch has succeeded.
 
-        Success for a later sequence number implies that the earlier batches were written, so librdkafka does not resend them.
+        If a batch with a later sequence number succeeds, the earlier batches must have been written, so librdkafka does not resend them.
         """
         for batch, number in self._gaps.pop(key):
             if batch[:2] == later[:2] and _producer_of(batch) == _producer_of(later) and batch[3].last_offset < later[3].first_offset:
@@ -460,7 +462,7 @@ class LedgerAccount:
     def _record_fetch(self, fetched: _FetchResults) -> None:
         items, results = fetched
         draft, index = self._draft, -1
-        # This loop avoids zip(), which would make a single-partition fetch 1% slower.
+        # Track the index manually, because zip() would make a single-partition fetch 1% slower.
         for result in results:
             index += 1
             if result is None or not (records := result["records"]):
@@ -575,7 +577,8 @@ class LedgerAccount:
                     yield request.group_id, (name, part.partition_index), part.committed_offset
 
     def _fetched_offsets(self, request: Any, body: Mapping[str, Any]) -> Iterator[tuple[str, tuple[str, int], int]]:
-        # Count only offset fetches that list specific partitions, as consumers do. Admin tools request all partitions.
+        # Count only OffsetFetch requests that list specific partitions. Those come from consumers, whereas admin tools request all
+        # partitions.
         named = {group.group_id for group in request.groups or (request,) if getattr(group, "topics", None)}
         for group in body.get("groups") or (body,):
             name = group.get("group_id", getattr(request, "group_id", ""))

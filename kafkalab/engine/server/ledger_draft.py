@@ -27,19 +27,21 @@ MET_MAX: Final = 50_000
 
 
 def place_of(partition: NamedPartition) -> LogPlace:
-    """The ledger's identifier for a hosted partition."""
+    """Return the identifier that the ledger uses for a partition hosted on this broker."""
     return LogPlace(partition.topic_id.int, *partition.topic_partition)
 
 
 class ReportDraft:
-    """A ledger report under construction. It also provides the partition and clock lookups needed to track each connection."""
+    """Accumulates the data for the next ledger report. It also gives the code that tracks each connection access to the broker's partitions
+    and clock.
+    """
 
     def __init__(self, context: NodeContext) -> None:
         self.node_id = context.spec.node_id
         self.clock = context.machine.clock
         self.image = context.image
         self.partition: Callable[[tuple[str, int]], HostedPartition | None] = lambda key: None
-        """Finds a hosted partition."""
+        """Looks up a partition hosted on this broker."""
         self._met: dict[tuple[tuple[str, str], tuple[str, int]], None] = {}
         self._begin_report()
 
@@ -48,7 +50,9 @@ class ReportDraft:
         self.rejections: list[Rejection] = []
         self.given: list[Given] = []
         self.last_acquired: dict[tuple[str, LogPlace], int] = {}
-        """Maps each (share group, partition) pair to the index in ``given`` of its most recent range of first-time deliveries."""
+        """For each (share group, partition) pair, the index of the latest entry in ``given`` for records that were delivered for the first
+        time.
+        """
         self.hole_finder = HoleFinder()
         self.group_offsets: dict[object, GroupOffset] = {}
         """Only the last commit for each group and partition is reported."""
@@ -72,7 +76,9 @@ class ReportDraft:
         return None if topic is None or index not in topic.partitions else LogPlace(topic.topic_id.int, name, index)
 
     def meet(self, client: tuple[str, str], key: tuple[str, int]) -> bool:
-        """Record a write by an (application, client id) pair. Return whether that client has written to the partition before."""
+        """Record that a client, identified by its application and client id, wrote to a partition. Return whether it has written to that
+        partition before.
+        """
         is_known = (client, key) in self._met
         if len(self._met) >= MET_MAX:
             self._met.clear()
@@ -87,7 +93,7 @@ class ReportDraft:
             self._met.pop((client, key), None)
 
     def add_attempt(self, attempt: Attempt) -> None:
-        """Record a batch's produce attempt in the ledger report."""
+        """Add an attempt to produce a batch to the ledger report."""
         if self._batch_bytes > BATCH_BYTES_MAX or read_header(attempt.batch).producer_id >= 0:
             attempt = attempt._replace(batch=attempt.batch[:HEADER_BYTES])
         self._batch_bytes += len(attempt.batch)

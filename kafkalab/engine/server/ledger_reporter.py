@@ -23,7 +23,7 @@ REPORT_INTERVAL_MS: Final = 500.0
 class LedgerReporter(ReportDraft):
     """Collects and sends one node's ledger reports.
 
-    :param connections: returns the accepted connections.
+    :param connections: returns the node's inbound connections.
     """
 
     def __init__(self, context: NodeContext, connections: Callable[[], Iterable[ServerConnection]]) -> None:

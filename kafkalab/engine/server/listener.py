@@ -71,7 +71,7 @@ class Listener:
         new_protocol: Callable[[Listener, int], asyncio.Protocol] = ServerConnection,
     ) -> None:
         """:param gate: limits the number of connections.
-        :param links: the faults on links to clients and other nodes.
+        :param links: the network faults injected on links to clients and other nodes.
         :param has_room: returns whether a file descriptor is available for another connection. If not, new connections wait in the backlog.
             Without this callback, the event loop would accept those connections and immediately close them.
         :param on_connected: called with each accepted connection before any data is read.
@@ -87,7 +87,7 @@ class Listener:
         self._sink = sink
         self._sampler = sampler
         self._max_idle_ms = max_idle_ms
-        # A dict preserves accept order, which keeps operations on all connections deterministic.
+        # Use a dict to keep connections in the order in which they were accepted, so that iterating over them is deterministic.
         self._connections: dict[ServerConnection, None] = {}
         self._gate = gate
         self._server: asyncio.Server | None = None

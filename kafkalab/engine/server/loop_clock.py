@@ -1,4 +1,4 @@
-"""The engine's clock on an asyncio loop.
+"""Implements the engine's clock interface on top of an asyncio event loop.
 
 Most long timers are request deadlines that are canceled within a millisecond. A libuv timer per deadline would be too expensive, because
 closing a timer takes another loop iteration and requires the GIL. Instead, deadlines are kept in a heap that is driven by a single loop
@@ -61,7 +61,8 @@ class LoopClock:
     """Monotonic time and timers for one event loop. Use it only from the loop's thread.
 
     :param offset_ms: the offset added to the system wall clock.
-    :param on_traffic: called once per :data:`TRAFFIC_DEADLINES` deadline timers, as a rough measure of request traffic.
+    :param on_traffic: called each time another :data:`TRAFFIC_DEADLINES` deadline timers have been scheduled. This gives a rough measure of
+        request traffic.
     """
 
     def __init__(self, loop: asyncio.AbstractEventLoop, offset_ms: int = 0, on_traffic: Callable[[], None] = lambda: None) -> None:

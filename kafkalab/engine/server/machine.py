@@ -106,7 +106,7 @@ class Machine:
     are_others_serving: Callable[[], bool] = lambda: False
     """Returns whether other nodes in this interpreter are busy with requests."""
     process_finder: ProcessFinder | None = None
-    """Looks up the processes of local clients. None on a simulated machine, or if the lookup is disabled."""
+    """Finds the OS process behind a local client connection. None on a simulated machine, or if process lookup is disabled."""
 
 
 def file_names_of(directory: Path) -> FileNames:

@@ -26,14 +26,14 @@ from kafkalab.engine.server.node_context import NodeContext
 
 
 class Lifecycle(Protocol):
-    """A broker's registration, from startup to shutdown."""
+    """Manages a broker's registration with the cluster, from startup to shutdown."""
 
     @property
     def broker_epoch(self) -> int:
         """The broker epoch, or -1 until the broker is registered."""
 
     def start(self) -> None:
-        """Start registration."""
+        """Start registering the broker with the cluster."""
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Called after all other broker components have received this metadata."""
@@ -56,7 +56,9 @@ class BrokerMembership(Protocol):
 
     @property
     def directory_reports(self) -> DirectoryReports | None:
-        """The object to which replica directory assignments are reported, or None to send them directly to the controller."""
+        """Receives reports of which log directory each replica is assigned to. If None, the assignments are sent directly to the
+        controller.
+        """
 
     def controller_channel(self, purpose: str) -> ControllerChannel:
         """Create a new channel to the controller."""
@@ -68,10 +70,10 @@ class BrokerMembership(Protocol):
         """Add the services that are specific to KRaft or ZooKeeper mode, and create the request router for the broker's listeners."""
 
     def is_caught_up(self, image: MetadataImage) -> bool:
-        """Whether the image is recent enough to decide which logs to open and delete."""
+        """Whether the metadata image is recent enough for the broker to decide which logs to open and which to delete."""
 
     def has_acls(self) -> bool:
-        """Whether the image includes all ACLs created before the broker started."""
+        """Whether the metadata image includes all ACLs created before the broker started."""
 
 
 class QuorumMembership:
@@ -122,7 +124,7 @@ class QuorumMembership:
         )
 
     def is_caught_up(self, image: MetadataImage) -> bool:
-        """Whether the image contains this broker's current registration. An image without that registration may be stale."""
+        """Whether the metadata image contains this broker's current registration. An image without that registration may be stale."""
         broker = image.brokers.get(self._context.spec.node_id)
         return broker is not None and self._lifecycle.broker_epoch == broker.broker_epoch
 

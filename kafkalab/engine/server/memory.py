@@ -31,5 +31,5 @@ def limit_retained_memory() -> bool:
     mallopt = getattr(ctypes.CDLL(None), "mallopt", None) if sys.platform == "linux" else None
     if mallopt is None:
         return False
-    # Setting the thresholds explicitly disables glibc's dynamic adjustment.
+    # Setting the malloc thresholds explicitly stops glibc from adjusting them dynamically.
     return bool(mallopt(_M_MMAP_THRESHOLD, KEPT_BYTES_MAX) and mallopt(_M_TRIM_THRESHOLD, KEPT_BYTES_MAX))

@@ -87,8 +87,8 @@ def _out_of_order_from(log: Log) -> int | None:
     The metadata log is never compacted, so either condition indicates corruption. The batch checksum cannot detect this, because it covers
     neither the base offset nor the epoch.
 
-    A controller with a corrupted, overly high epoch would appear to have the newest log. It would win the election and make all other nodes
-    truncate committed records.
+    If corruption increased an epoch in a controller's log, that log would appear to be the most up to date. The controller would win the
+    election and make all other nodes truncate committed records.
     """
     offset, epoch = log.log_start_offset, 0
     last_offset, epoch_before_last = offset, 0

@@ -63,13 +63,13 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 GIVE_WAY_MS_PER_LOG: Final = 2.0
-"""The approximate delay that closing one log causes for the other nodes in the process."""
+"""Roughly how long the other nodes in this process are delayed for each log that this node closes."""
 GIVE_WAY_MS_MAX: Final = 2_000.0
 GIVE_WAY_STEP_MS: Final = 50.0
 
 
 class KafkaNode:
-    """A broker, a controller, or both. All calls come from the thread of its event loop."""
+    """A node that acts as a broker, a controller, or both. All methods are called on the node's event loop thread."""
 
     def __init__(
         self,
@@ -126,7 +126,7 @@ class KafkaNode:
 
     @property
     def raft(self) -> RaftNode | None:
-        """The node's quorum voter or observer, once it has been created."""
+        """The node's Raft client (a voter or an observer), or None if it has not been created yet."""
         return self._raft
 
     @property
@@ -301,16 +301,16 @@ class KafkaNode:
 
     @property
     def capture(self) -> NodeCapture:
-        """The node's request capture."""
+        """The component that captures this node's requests."""
         return self._connections.capture
 
     @property
     def ledger(self) -> LedgerReporter:
-        """The node's ledger reporter."""
+        """The component that reports this node's activity to the ledger."""
         return self._connections.ledger
 
     def flush_telemetry(self) -> None:
-        """Report pending gauges and captured requests now, without waiting for their intervals."""
+        """Report pending gauges and captured requests now, without waiting for the next reporting interval."""
         self._clock.sample_now()
         self.capture.flush()
 
@@ -412,7 +412,8 @@ class KafkaNode:
     def _disconnect(self, on_stopped: Callable[[], None]) -> None:
         """Close all connections now, and defer closing the files to a later event loop iteration.
 
-        The sockets are not actually closed until the current iteration ends, so flushing the logs now would keep clients waiting.
+        Sockets are not actually closed until the current event loop iteration ends, so flushing the logs in the same iteration would keep
+        clients waiting.
         """
         if self._is_ended:
             return

@@ -1,4 +1,6 @@
-"""Captures the requests on a node's connections, and sends them to telemetry in batches. Each connection is recorded by its own *tap*."""
+"""Captures the requests on a node's connections and publishes them as telemetry in batches. Each connection has its own recorder, called a
+*tap*.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +58,7 @@ class RowSource(Protocol):
 class NodeCapture:
     """Manages request capture for one node. Capture has no overhead while it is disabled.
 
-    :param connections: returns the accepted connections.
+    :param connections: returns the node's inbound connections.
     :param new_tap: the class that captures one connection's requests. It depends on the wire protocol.
     """
 
@@ -108,7 +110,7 @@ class NodeCapture:
             self._arm()
 
     def changed(self, tap: RowSource) -> None:
-        """Include this connection's newly captured requests in the next batch that is sent to telemetry."""
+        """Include this connection's newly captured requests in the next telemetry batch."""
         if not tap.is_changed:
             tap.is_changed = True
             self._changed.append(tap)
@@ -136,8 +138,8 @@ class NodeCapture:
         self._sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
 
     def stop(self) -> None:
-        """Send the remaining captured requests to telemetry. The cluster host finalizes any requests that are still in progress, just as it
-        does after a process is killed.
+        """Publish the remaining captured requests as telemetry. The cluster host finalizes the entries for requests that are still in
+        progress, just as it does when a node's process is killed.
         """
         self.flush()
         self._is_stopped = True

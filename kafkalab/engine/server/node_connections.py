@@ -44,7 +44,7 @@ def broker_address(spec: NodeSpec, image: MetadataImage, node_id: int) -> Addres
 class NodeConnections:
     """Opens and closes a node's connections, and samples their counters.
 
-    :param record_bytes: returns the total record bytes (produced, fetched) for this node's clients.
+    :param record_bytes: returns the total number of record bytes that this node's clients have produced and fetched, as a pair.
     """
 
     def __init__(self, context: NodeContext, record_bytes: Callable[[], tuple[int, int]]) -> None:
@@ -64,7 +64,7 @@ class NodeConnections:
         self._sampler = LevelSampler(spec.node_id, clock, context.sink, record_bytes, self._networks)
 
     async def secure(self) -> None:
-        """Load keys and credentials. Call this before creating any listener or network.
+        """Load the keys and credentials for TLS and SASL. Call this before creating any listener or network client.
 
         :raises ConfigError: if the security configs are invalid.
         """
@@ -76,7 +76,7 @@ class NodeConnections:
         if names := [
             name for name in dict.fromkeys((*own, *dialled)) if protocol_of(context.config, name) is not SecurityProtocol.PLAINTEXT
         ]:
-            # Imported here, so that a plaintext cluster starts without the cryptography libraries.
+            # Import lazily so that a plaintext cluster starts without loading the cryptography libraries.
             from kafkalab.engine.server.secured.node_security import NodeSecurity
 
             self.security = NodeSecurity(context)
@@ -113,8 +113,8 @@ class NodeConnections:
         return network
 
     def controller_channel(self, purpose: str, raft: RaftNode) -> ControllerChannel:
-        """Create a channel to the active controller. Each purpose has a separate channel, so that a slow response does not delay unrelated
-        requests.
+        """Create a channel to the active controller. A separate channel is used for each ``purpose``, so that a slow response does not
+        delay unrelated requests.
         """
         return self.channel(self.network(purpose, raft.address_of, to_controllers=True), raft)
 

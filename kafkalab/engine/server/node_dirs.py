@@ -54,7 +54,7 @@ class NodeDirectories:
 
     @property
     def metadata_dir(self) -> Path:
-        """The directory of the metadata log."""
+        """The directory that holds the metadata log."""
         return self.paths[0]
 
     def open(self, storage: Storage, *, cluster_id: str, node_id: int, rng: Random) -> uuid.UUID:

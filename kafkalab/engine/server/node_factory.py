@@ -1,4 +1,4 @@
-"""Creates the right type of node for a spec."""
+"""Creates the appropriate type of node from a ``NodeSpec``."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def new_node(
 ) -> AnyNode:
     """Create a node without starting it. ``fail`` is called with the reason for a fatal error. ``machine`` defaults to the real machine."""
     if spec.is_zookeeper:
-        # Imported here, so that a KRaft cluster loads no ZooKeeper code.
+        # Import lazily so that a KRaft cluster does not load any ZooKeeper code.
         from kafkalab.engine.server.zookeeper.node import ZooKeeperNode
 
         return ZooKeeperNode(spec, sink, loop, fail, machine)

@@ -138,7 +138,7 @@ class PeerConnection(asyncio.Protocol):
             if left < need or left < 4:
                 break
             if left == need:
-                # Pass a position instead of a slice, to avoid copying the fetched records that make up most of the response.
+                # Pass an offset into the buffer instead of a slice, to avoid copying the fetched records that make up most of the response.
                 self._answer(data, pos + 4)
             else:
                 self._answer(data[pos + 4 : pos + need], 0)
@@ -195,7 +195,7 @@ class NodeNetwork:
 
     A fetch may wait for data on the remote node, so fetches use a separate connection and never block other requests.
 
-    :param links: the faults on links to other nodes.
+    :param links: the network faults injected on links to other nodes.
     """
 
     def __init__(self, loop: asyncio.AbstractEventLoop, client_id: str, address_of: AddressOf, links: NodeLinks | None = None) -> None:

@@ -50,9 +50,9 @@ class NodeSpec:
     bootstrap_servers: tuple[tuple[str, int], ...] = ()
     """The controllers to contact to discover the quorum leader. Used with a dynamic quorum, for which ``voters`` is empty."""
     disk_faults: tuple[DiskFault, ...] = ()
-    """The node's disk faults."""
+    """The disk faults injected into this node."""
     link_faults: tuple[LinkFault, ...] = ()
-    """The node's link faults."""
+    """The faults injected into this node's network links."""
     rules: tuple[RuleState, ...] = ()
     """The cluster's fault injection rules."""
     clock_offset_ms: int = 0
@@ -66,7 +66,9 @@ class NodeSpec:
     address is intended for remote machines.
     """
     kafka_version: str | None = None
-    """The Kafka release whose APIs and versions are offered to clients; None offers all supported versions."""
+    """Restricts the APIs and API versions advertised to clients to those in this Kafka release. If None, all supported versions are
+    advertised.
+    """
     log_paths: tuple[Path, ...] = ()
     """Explicit log directory paths, which override ``log_dirs``. If set, ``data_dir`` holds the metadata log and does not have to be in
     this list.
@@ -136,5 +138,5 @@ class NodeSpec:
 
     @property
     def metadata_dir(self) -> Path:
-        """The directory of the metadata log."""
+        """The directory that holds the metadata log."""
         return self.data_dir if self.log_paths else self.directories[0]

@@ -66,7 +66,7 @@ class Receipt:
     def __init__(self) -> None:
         self.read_bytes = 0
         """The number of response bytes that are known to have reached the client while the connection was open. If the connection is reset,
-        any bytes beyond this count are treated as unread.
+        all later bytes are assumed not to have been read.
         """
         self.has_unsent = False
         """Whether some response data was still unsent at the last check. If so, a new request does not prove that the client received the
@@ -76,8 +76,8 @@ class Receipt:
         self.write_ends = (0, 0, 0)
         """The positions in the output stream at which the last three socket writes ended."""
         self.accepted_bytes = 0
-        """The number of bytes that the client's OS accepted before a reset, whether or not the client read them. A rejected write is
-        detected only when the following write fails.
+        """The number of bytes that the client's OS accepted before the connection was reset, whether or not the client read them. The
+        broker learns that a write was rejected only when the next write fails.
         """
         self._non_produce_span = (0, 0)
         """The start and end positions of the last non-Produce response in the output stream."""
@@ -103,7 +103,7 @@ class Receipt:
     def answering_late(self, connection: SendingConnection) -> None:
         """Check for a connection reset before writing a Produce response after an idle period.
 
-        If there is no reset, the earlier responses were delivered, even if the client has since timed out.
+        If the connection has not been reset, the earlier responses were delivered, even if the client has since timed out.
         """
         if self._final_bytes is None:
             self._check_reset(connection)
@@ -111,7 +111,7 @@ class Receipt:
             self.write_ends = (connection.taken_bytes(),) * 3
 
     def closed(self, connection: SendingConnection, transport: asyncio.Transport | None, error: Exception | None) -> None:
-        """Record that no more data will reach the client."""
+        """Record that the connection has closed and can no longer deliver data to the client."""
         if self._final_bytes is None:
             self._finish(connection, transport, error or reset_of(transport))
 

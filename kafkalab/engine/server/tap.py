@@ -1,6 +1,7 @@
 """Captures one connection's activity. Each request and its response are stored together as one *row*.
 
-Rows are kept until the node collects them. Response delivery is not checked until collection time (:mod:`~kafkalab.engine.server.receipt`).
+Captured requests are buffered until the node collects them. Only then does it check whether their responses reached the client (see
+:mod:`~kafkalab.engine.server.receipt`).
 """
 
 from __future__ import annotations
@@ -103,7 +104,7 @@ class _ReceivedRequest(NamedTuple):
 class Tap:
     """Captures the requests and responses on one connection.
 
-    It detaches itself if the first request shows that the capture settings exclude the connection.
+    It stops capturing if the first request shows that the connection is excluded by the capture settings.
     """
 
     def __init__(self, owner: TapOwner, connection: TappedConnection, *, is_new: bool) -> None:
@@ -120,7 +121,9 @@ class Tap:
         self._number = stats.requests
         self._begun_bytes = stats.bytes_in - len(connection.waiting_bytes())
         self._arrivals: deque[tuple[int, float]] = deque([(stats.bytes_in, _monotonic() * 1000)])
-        """A (total bytes received, time) pair for each socket read that still contains a request that has not started."""
+        """A (total bytes received, arrival time) pair for each socket read. An entry is kept until processing has started for all the
+        requests in that read.
+        """
         self._ctx: RequestContext | None = None
         self._current = _NO_REQUEST
         self._current_number = 0
@@ -164,7 +167,7 @@ class Tap:
         self._current = (ctx.version, ctx.frame, ctx.frame_at, ctx.body_at, arrived_ms, _monotonic() * 1000)
 
     def waits(self) -> None:
-        """Called when the handler returns without having responded."""
+        """Called when the request handler returns without having sent a response."""
         self._handled_ms = _monotonic() * 1000
         if self._is_closed:
             self._abandon_fetch()
@@ -261,8 +264,8 @@ class Tap:
     def collect(self, wall_offset_ms: float, *, is_routine: bool) -> tuple[list[RowChunk], list[RowChunk]]:
         """Remove and return the captured requests that have completed. Also return a snapshot of the requests that are still in progress.
 
-        :param is_routine: True for a periodic collection that no reader is waiting for. Newly queued requests are then left for the
-            next collection, because a busy connection always has a few queued requests.
+        :param is_routine: True if this is a periodic collection, so no caller is waiting for the result. In that case, newly queued
+            requests are left for the next collection, because a busy connection always has a few.
         """
         if self._party is None and not self._ended:
             return [], []
@@ -308,8 +311,8 @@ class Tap:
             rare = ((), "", gaps)
         if self._cutter.hides_compressed or may_have_connect_secrets(frame):
             return False
-        # The name may be missing even if topic_id is None. Request versions that use topic ids have no name field, and an all-zero id is
-        # decoded as None.
+        # The topic name may be missing even when topic_id is None. Request versions that use topic ids have no name field, and an all-zero
+        # id is decoded as None.
         names = (getattr(topic, "name", "") if topic.topic_id is None else self._owner.name_of(topic.topic_id) or "",)
         sent, number, handled_ms = self._stats.bytes_out, self._current_number, self._handled_ms or now_ms
         row = (sent, number, _PRODUCE, version, arrived_ms, began_ms, handled_ms, now_ms, frame, chunks[0], 0, names, rare)

@@ -26,7 +26,7 @@ class ShareFetchLimits(NamedTuple):
     max_records: int
     is_exact: bool  # whether the acquire mode is record_limit
     region_from: int
-    admits: Callable[[int], bool]  # returns whether the client's quota allows the given number of bytes
+    admits: Callable[[int], bool]  # returns whether the given number of bytes fits within the client's quota
 
 
 class AcquiredBatches(NamedTuple):

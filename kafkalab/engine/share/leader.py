@@ -80,7 +80,7 @@ class ShareLeader:
         return session
 
     def session(self, group_id: str, member_id: str, epoch: int) -> ShareSession:
-        """Look up the existing share session for a request, including a request to close the session.
+        """Look up the existing share session that a request belongs to. This is also used for requests that close the session.
 
         :raises ApiError: if there is no session, or the request has the wrong session epoch.
         """
@@ -117,7 +117,7 @@ class ShareLeader:
     # --- share-partitions ------------------------------------------------------------------------
 
     def share_partition(self, session: ShareSession, item: FetchItem, *, loads: bool) -> SharePartition:
-        """Return the share-partition for one of the partitions in a share session.
+        """Return the group's delivery state (the share-partition) for a partition in a share session.
 
         :param loads: whether to start loading the share-partition if it is not loaded yet.
         :raises ApiError: if ``item`` has an error or this broker is not the leader. Also raised if the share-partition is not loaded and
@@ -138,7 +138,7 @@ class ShareLeader:
         return share
 
     def changed(self, share: SharePartition) -> None:
-        """Report a share-partition's state to telemetry. Unload the share-partition if it is closed or no longer needed."""
+        """Publish a share-partition's state as telemetry, and unload the share-partition if it is closed or no longer needed."""
         group_id, tp = share.key.group_id, share.partition.topic_partition
         group = self._groups.get(group_id)
         if group is None or group.shares.get(tp) is not share:

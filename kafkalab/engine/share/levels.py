@@ -1,4 +1,4 @@
-"""Samples changed share-partitions for telemetry."""
+"""Publishes telemetry samples for share-partitions whose state has changed."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 LINGER_MS: Final = 2_000
-"""How long a closed share-partition stays in telemetry if a record's final delivery attempt has just failed.
+"""How long to keep reporting telemetry for a closed share-partition if a record's final delivery attempt has just failed.
 
-The delay spans four polling intervals of the diagnostic checks, so that they do not miss the failure.
+The diagnostic checks run four times during this delay, so they do not miss the failure.
 """
 
 
 class InFlightLevels:
-    """Reports changed share-partitions to telemetry. The sampling timer runs only while there are unreported changes."""
+    """Publishes telemetry for share-partitions whose state has changed. The sampling timer runs only while there are unreported changes."""
 
     def __init__(self, node_id: int, clock: Clock, sink: TelemetrySink) -> None:
         self._node_id = node_id
@@ -46,7 +46,7 @@ class InFlightLevels:
                 self._timer.set(until_sample_ms(self._clock.now_ms()), self._sample)
 
     def forget(self, share: SharePartition, *, is_unused: bool) -> None:
-        """Remove a share-partition from telemetry.
+        """Stop reporting telemetry for a share-partition.
 
         If the group's last member left just after a record's final delivery attempt failed, the removal is delayed. This gives the
         diagnostic checks time to see the failure.

@@ -1,4 +1,6 @@
-"""Finds the batches for a share-partition's next delivery. Batches are sent whole; the client skips records that it has not acquired."""
+"""Finds the next record batches to deliver from a share-partition. Batches are always sent whole, and the client skips any records that it
+has not acquired.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +15,8 @@ if TYPE_CHECKING:
 
 
 class RecordOffer(NamedTuple):
-    """Records that have been read from the log but not yet acquired. They are the available records from offset ``first`` (inclusive) to
-    ``end`` (exclusive).
+    """Records that have been read from the log but not yet acquired by a share consumer. This covers the available records from offset
+    ``first`` (inclusive) to ``end`` (exclusive).
     """
 
     first: int
@@ -26,8 +28,8 @@ class RecordOffer(NamedTuple):
 def find_offer(
     share: SharePartition, max_records: int, max_bytes: int, *, is_exact: bool, min_one: bool, region_from: int
 ) -> RecordOffer | None:
-    """Read the records for a share-partition's next delivery, using the same log read as a regular Fetch request. Return None if there are
-    no records to deliver.
+    """Read the next records to deliver from a share-partition, or return None if there are none. The log is read in the same way as for a
+    regular Fetch request.
 
     :param is_exact: enforce ``max_records`` even in the middle of a batch (KIP-1206).
     :raises ApiError, OSError, StorageError: if the log cannot be read.

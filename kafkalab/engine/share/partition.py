@@ -1,10 +1,12 @@
 """A share-partition delivers one partition's records to one share group, within one leader epoch.
 
 * A fetch acquires available records, which locks them to one member for a limited time. Acquisitions are not persisted, so a new leader
-  redelivers the records. * All other changes must be persisted by the share coordinator first. Only then is an acknowledgement confirmed, a
-  released record redelivered or the start offset advanced. * Only one write to the share coordinator is in flight at a time. Changes made
-  in the meantime are batched into the next write. * A record is archived if it is rejected, or if it is released after reaching the
-  delivery limit. If the group has a dead-letter topic, the record stays in the archiving state until its dead letter is written.
+  redelivers the records.
+* All other changes must be persisted by the share coordinator first. Only then is an acknowledgement confirmed, a released record
+  redelivered or the start offset advanced.
+* Only one write to the share coordinator is in flight at a time. Changes made in the meantime are batched into the next write.
+* A record is archived if it is rejected, or if it is released after reaching the delivery limit. If the group has a dead-letter topic, the
+  record stays in the archiving state until its dead letter is written.
 """
 
 from __future__ import annotations
@@ -85,7 +87,7 @@ class SharePartition:
         self.window = DeliveryWindow(0)
         self.is_loaded = False
         self.error: ApiError | None = None
-        """The error that closed this share-partition. A closed instance is never reused; the next fetch loads a new instance."""
+        """The error that caused this share-partition to be closed. A closed instance is never reused; the next fetch loads a new one."""
         self.waiters: dict[FetchOperation, FetchItem] = {}
         """The fetches that are waiting for records."""
         self.counts: Counter[str] = Counter()
@@ -93,7 +95,9 @@ class SharePartition:
         self.setbacks: deque[Setback] = deque(maxlen=SETBACKS_REPORTED_MAX)
         self.given_up: deque[Setback] = deque()
         self.outcomes_from = -1
-        """``given_up`` lists every permanently failed delivery from this offset onward. Failures at lower offsets may be missing."""
+        """The offset from which ``given_up``, the list of permanently failed deliveries, is complete. Failures at lower offsets may be
+        missing from the list.
+        """
         self.has_complete_counts = False
         self.dead_letter_error = ""
         self._host = host
@@ -137,8 +141,8 @@ class SharePartition:
         if self.error is not None:
             return
         if error in _TRANSIENT:
-            # Retry the load, and leave the pending fetches waiting. Returning a coordinator error in a fetch response would be fatal for
-            # the Java client.
+            # Retry loading the state, and keep the pending fetches waiting. The Java client treats a coordinator error in a fetch response
+            # as fatal.
             self._store_alarm.set(RETRY_MS, self._load)
             return
         try:
@@ -171,7 +175,7 @@ class SharePartition:
         return offset if offset >= 0 else self.partition.high_watermark
 
     def _resume(self) -> None:
-        """Resume delivery once the state is stored in the share coordinator."""
+        """Resume delivering records now that the share coordinator has stored the share-partition's state."""
         self.is_loaded = True
         self._archive()
         self._wake()
@@ -180,7 +184,7 @@ class SharePartition:
     # --- deliveries ------------------------------------------------------------------------------
 
     def acquire(self, holder: LockHolder, first: int, end: int) -> list[OffsetRun]:
-        """Acquire the available records in the offset range, locking them to ``holder``."""
+        """Acquire the available records in the offset range on behalf of ``holder``, so that no other member receives them."""
         runs = self.window.cut(first, end, AVAILABLE)
         for run in runs:
             run.state, run.holder = ACQUIRED, holder
@@ -212,7 +216,7 @@ class SharePartition:
                 self._watch_lock(run.lock_ends_ms)
 
     def acknowledge(self, member_id: str, acknowledged: Sequence[AcknowledgedRun], on_done: OnAcknowledged) -> None:
-        """Apply a member's sorted acknowledgements, and call ``on_done`` once they are persisted.
+        """Apply a member's acknowledgements, which must be sorted, and call ``on_done`` once they are persisted.
 
         :raises ApiError: if any acknowledgement is invalid. No acknowledgements are applied in that case.
         """
@@ -371,7 +375,7 @@ class SharePartition:
                 self._host.dead_letters.write(self, runs, partial(self._archived, runs))
 
     def _archived(self, runs: list[OffsetRun], written: int, failure: str) -> None:
-        """Finish archiving records after the dead-letter write.
+        """Finish archiving records after the attempt to write them to the dead-letter topic.
 
         As in Kafka, a record is archived even if that write failed. Otherwise the record would block the whole partition.
         """

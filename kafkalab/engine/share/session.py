@@ -18,7 +18,7 @@ CLOSING_EPOCH: Final = -1
 _EPOCH_MAX: Final = 2**31 - 1
 
 SessionKey = tuple[uuid.UUID | None, int]
-"""Topic id and partition."""
+"""A (topic id, partition index) pair."""
 
 
 class ShareSession:
@@ -36,7 +36,7 @@ class ShareSession:
         self.on_closed: Callable[[], object] = tuple
 
     def go_on(self, epoch: int) -> None:
-        """Advance the session for a new request.
+        """Validate a new request's session epoch, and advance the session to the next epoch.
 
         :raises ApiError: if the request does not have the expected epoch.
         """

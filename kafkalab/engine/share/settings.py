@@ -17,7 +17,7 @@ _UNITS_MS: Final = {"D": 86_400_000, "H": 3_600_000, "M": 60_000, "S": 1_000}
 class DeliverySettings(NamedTuple):
     lock_duration_ms: int = 30_000
     delivery_limit: int = 5
-    locks_max: int = 2_000  # the maximum distance from the start offset to the end offset
+    locks_max: int = 2_000  # the maximum size of the in-flight window (end offset minus start offset)
     offset_reset: str = "latest"
     reads_committed: bool = False
     may_renew: bool = True
@@ -27,7 +27,9 @@ class DeliverySettings(NamedTuple):
 
     @property
     def reset_duration_ms(self) -> int:
-        """The duration of a ``by_duration:PnDTnHnMn.nS`` offset reset strategy. The value was validated when the config was set."""
+        """Return the duration specified by a ``by_duration:PnDTnHnMn.nS`` offset reset strategy. The value was validated when the config
+        was set.
+        """
         parts = re.findall(r"([\d.]+)([DHMS])", self.offset_reset.upper().replace(",", "."))
         return int(sum(float(number) * _UNITS_MS[unit] for number, unit in parts))
 

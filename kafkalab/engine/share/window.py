@@ -53,7 +53,9 @@ class OffsetRun:
     state: DeliveryState = AVAILABLE
     delivery_count: int = 0
     width: int = 0
-    """The total number of offsets in the delivery that first included these records. Used to limit the size of redeliveries."""
+    """How many offsets were delivered together when these records were first delivered. Used to limit how many records are redelivered at a
+    time.
+    """
     holder: LockHolder = NO_HOLDER
     lock_ends_ms: float = 0.0
     is_pending: bool = False
@@ -68,7 +70,7 @@ class OffsetRun:
 
 
 class DeliveryPlan(NamedTuple):
-    """The next delivery: the available offsets from ``first`` (inclusive) to ``end`` (exclusive)."""
+    """The offsets to deliver next, which are the available offsets from ``first`` (inclusive) to ``end`` (exclusive)."""
 
     first: int
     end: int

@@ -1,4 +1,4 @@
-"""Application summaries, as computed by :mod:`kafkalab.analysis.applications`. All times are on this machine's wall clock."""
+"""Summaries of client applications, as computed by :mod:`kafkalab.analysis.applications`. All timestamps use this machine's wall clock."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class TopicWrites(NamedTuple):
     duplicated: int = 0
     reordered: int = 0
     is_exact: bool = True
-    """False if more records may have been written than were counted."""
+    """False if the counts may be lower than the number of records actually written."""
 
     @property
     def records(self) -> int:
@@ -65,7 +65,7 @@ class TopicWrites(NamedTuple):
 
 
 class PartitionReads(NamedTuple):
-    """An application's progress in a partition. Unknown offsets are -1."""
+    """How far an application has read in a partition. An offset is -1 if it is unknown."""
 
     partition: int
     first_offset: int = -1
@@ -88,7 +88,9 @@ class TopicReads(NamedTuple):
     """False if ``records`` is an estimate."""
     lag: int = 0
     partitions: tuple[PartitionReads, ...] = ()
-    """The progress in each partition, limited to 64 partitions. The ``records`` and ``lag`` totals still include any omitted partitions."""
+    """The application's progress in each partition. At most 64 partitions are listed, but the ``records`` and ``lag`` totals cover all of
+    them.
+    """
 
 
 class ProducerSummary(NamedTuple):

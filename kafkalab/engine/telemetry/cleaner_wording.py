@@ -7,7 +7,7 @@ from kafkalab.engine.telemetry.voice import Voice
 
 
 def why_stopped(facts: CleanerFacts, say: Voice) -> str:
-    """Explain why the cleaner skips the log entirely. Return an empty string if the log is not skipped."""
+    """Explain why the log cleaner is skipping this log entirely. Return an empty string if it is not."""
     match facts.state:
         case CleanerState.OFF:
             return say.tr("The broker's log cleaner is disabled (log.cleaner.enable, log.cleaner.threads).")

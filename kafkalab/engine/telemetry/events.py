@@ -1,8 +1,8 @@
 """Cluster events. Each change is reported once, together with its cause.
 
-The component that decides on a change emits the event after the change is committed. The active controller reports leader and ISR changes,
-the group coordinator reports rebalances, and the cluster host reports node kills. Times are fractional milliseconds since the Unix epoch.
-Events are plain values and can be pickled.
+Each event is emitted by the component responsible for the change, after the change is committed. The active controller reports leader and
+ISR changes, the group coordinator reports rebalances, and the cluster host reports killed nodes. Timestamps are fractional milliseconds
+since the Unix epoch. Events are plain values and can be pickled.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class BrokersAbsent(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeStopped(Event):
-    """A controlled shutdown is complete."""
+    """A node completed a controlled shutdown."""
 
     cause: str
 
@@ -138,13 +138,13 @@ class TopicCreated(Event):
 class TopicCreationFailed(Event):
     """The controller rejected a topic creation request from a client, or from a broker on behalf of a client.
 
-    Each cause is reported only once.
+    Repeated failures with the same cause are reported only once.
     """
 
     topic: str
     cause: str  # a description of the failure, e.g. default.replication.factor is 3 but there is only 1 broker
     error: str = ""  # the Kafka error name, e.g. "INVALID_REPLICATION_FACTOR"
-    is_untold: bool = False  # True if the client is not told the cause, and no earlier topic has failed for the same cause
+    is_untold: bool = False  # True if the client is not told why topic creation failed, and this is the first topic to fail for that reason
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -179,7 +179,7 @@ class PartitionChanged(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ReassignmentChanged(Event):
-    """A reassignment of a partition's replicas started, changed or ended."""
+    """A partition reassignment started, changed or ended."""
 
     topic: str
     partition: int
@@ -240,7 +240,7 @@ class LogRecovered(Event):
     cut_bytes: int
     kept_files: tuple[str, ...] = ()  # backups of the truncated data; not created if only a partially written final batch was removed
     missing_offsets: int = 0  # the number of offsets missing between the log end and the checkpointed recovery point
-    zeroed_bytes: int = 0  # the size of the log's zero-filled tail, if it was large enough to hold more than one batch
+    zeroed_bytes: int = 0  # the number of zero bytes at the end of the log; set only if that region could have held more than one batch
 
     @property
     def is_damaged(self) -> bool:
@@ -281,7 +281,7 @@ class LogCompacted(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogUncleanable(Event):
-    """A log cannot be compacted until the broker restarts."""
+    """The log cleaner marked a log as uncleanable. The log will not be compacted until the broker restarts."""
 
     topic: str
     partition: int
@@ -302,7 +302,7 @@ class SegmentsDeleted(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class FirstWriteAcknowledged(Event):
-    """A new leader acknowledged the first successful produce request of its leader epoch."""
+    """A partition's new leader sent its first successful Produce response in the current leader epoch."""
 
     topic: str
     partition: int
@@ -313,7 +313,7 @@ class FirstWriteAcknowledged(Event):
 
     @property
     def writer(self) -> str:
-        """The client id, or the application's name if the client id is a library's default."""
+        """The producer's client id, or its application name if it uses the client library's default id."""
         return self.application if self.application and is_default_client_id(self.client_id) else self.client_id
 
 
@@ -372,8 +372,8 @@ class CoordinatorLoaded(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class CoordinatorStalled(Event):
-    """A new coordinator cannot commit the tail of its log, because the partition has fewer in-sync replicas than required. The coordinator
-    serves only reads until enough replicas are in sync.
+    """A new coordinator cannot commit the last records in its log, because the partition has too few in-sync replicas. The coordinator is
+    read-only until enough replicas are in sync.
     """
 
     topic: str
@@ -435,7 +435,7 @@ class ConsumerProtocolRefused(Event, FromApplication):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LinkCut(Event):
-    """Traffic from ``source`` no longer reaches ``target``. Endpoint -1 means all clients."""
+    """Network traffic from ``source`` to ``target`` is now blocked. In either field, -1 means all clients."""
 
     source: int
     target: int
@@ -468,6 +468,6 @@ class ClockJumped(Event):
     """A node's wall clock was moved forward or back. Its timers are not affected."""
 
     node: int
-    seconds: float  # size of this jump
+    seconds: float  # how far the clock was moved
     offset_seconds: float  # the sum of all jumps, i.e. how far the node's clock is ahead of the system clock
     cause: str

@@ -23,8 +23,8 @@ FENCED_KEYS: Final = {key_class: spec.lifetime for key_class, spec in KEY_SPECS.
 class GaugeFence:
     """Detects stale gauge updates by comparing their leadership terms, such as coordinator epochs.
 
-    Each gauge value includes its term. A removal has no value and therefore no term, so it is checked using the last term that the same
-    node reported.
+    Each gauge value includes the leadership term in which it was reported. An update that removes a gauge has no value, so the last term
+    reported by the same node is used instead.
     """
 
     def __init__(self) -> None:
@@ -35,8 +35,8 @@ class GaugeFence:
         """Return whether the gauge value ``current`` may be replaced with ``value``. The key's class must be in ``FENCED_KEYS``."""
         lifetime = FENCED_KEYS[type(key)]
         if lifetime is Lifetime.COORDINATOR:
-            # Always accept the removal of a coordinator's gauge. A broker has a separate epoch for each partition that it coordinates, so
-            # there is no way to tell which epoch a removal belongs to.
+            # Always allow a coordinator to remove a gauge. A broker has a separate epoch for each partition that it coordinates, so there
+            # is no way to tell which epoch to check the removal against.
             return value is None or current is None or _term(value, lifetime) >= _term(current, lifetime)
 
         if value is None:

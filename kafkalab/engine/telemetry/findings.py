@@ -41,7 +41,7 @@ class Finding:
     group: str
     topic: str
     subject: str
-    """Distinguishes findings with the same kind and client."""
+    """Distinguishes between multiple findings of the same kind for the same client."""
     first_ms: float
     last_ms: float
     is_over: bool
@@ -52,7 +52,7 @@ class Finding:
     other_client_ids: tuple[str, ...] = ()
     """The auto-generated client ids of other clients in this application that have the same problem."""
     error: str = ""
-    """The Kafka error name for a rejected request, or the reason the handshake failed for a rejected connection."""
+    """For a rejected request, the Kafka error name. For a rejected connection, the reason why the handshake failed."""
 
     def __post_init__(self) -> None:
         # Derive the application name from the client id, because older recordings do not include the name.
@@ -68,7 +68,7 @@ class Finding:
 
     @property
     def key(self) -> tuple[str, str, str, str]:
-        """A unique key that stays the same while the finding is updated."""
+        """A unique key that does not change when the finding is updated."""
         return self.application, *self.id
 
     @property

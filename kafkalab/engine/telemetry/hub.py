@@ -1,8 +1,8 @@
 """The telemetry hub, which is the only object shared between threads.
 
-Nodes publish telemetry to the hub. Publishing never fails and never waits for readers, which drain the hub at their own pace. For gauges
-(the ``Level`` classes), the hub keeps the latest value per key, and each reader receives the keys that changed since its last drain. For
-events, each reader has a bounded queue that counts dropped events.
+Nodes publish telemetry to the hub, and readers drain it at their own pace. Publishing never fails and never waits for readers. For gauges
+(the ``Level`` classes), the hub keeps the latest value per key, and each reader receives the keys that changed since it last drained the
+hub. For events, each reader has a bounded queue and a count of the events dropped from it.
 """
 
 from __future__ import annotations
@@ -66,7 +66,9 @@ class HubSubscription:
         self._news = threading.Condition(hub._lock)
         self._waiting = False
         self.wakes_for_counters = True
-        """Whether counter updates from another process wake the reader. Readers that also poll on a timer can set this to False."""
+        """Whether the reader is woken up when another process updates a counter. Readers that also poll on a timer can set this to
+        False.
+        """
 
     def wait_changed(self, timeout_s: float) -> bool:
         """Wait until new telemetry is available. Return False on timeout."""
@@ -78,7 +80,7 @@ class HubSubscription:
             return bool(self._events or self._changed)
 
     def wake(self) -> None:
-        """Wake a waiting thread even though there is nothing to drain."""
+        """Wake the waiting reader even if no new telemetry is available."""
         with self._news:
             self._news.notify_all()
 
@@ -104,7 +106,7 @@ class HubSubscription:
 
 
 class TelemetryHub:
-    """Collects the events and gauges of all nodes for its readers."""
+    """Collects events and gauges from all nodes and distributes them to readers."""
 
     keeps_levels = True
 
@@ -153,8 +155,8 @@ class TelemetryHub:
     def level(self, key: LevelKey, value: Level | None, node_id: int | None = None) -> None:
         """Set the latest value of a gauge, or remove the gauge if the value is None. ``node_id`` is the reporting node, if any.
 
-        An unchanged value is normally not delivered again. The exception is when an event has been emitted since the last update, because
-        readers may have derived a different state from that event.
+        If a gauge's value has not changed, it is normally not sent to readers again. However, it is resent if an event has been emitted
+        since the last update, because readers may have changed their state in response to that event.
         """
         with self._lock:
             if value is None:
@@ -174,8 +176,8 @@ class TelemetryHub:
     def _store(self, key: LevelKey, value: Level | None, node_id: int | None) -> None:
         """Store a gauge update, unless it comes from a former controller, coordinator or ZooKeeper leader.
 
-        If the update is rejected, readers receive the gauge's current value again. This corrects any state that readers derived from events
-        sent by the outdated node.
+        If the update is rejected as stale, the gauge's current value is sent to readers again. This corrects any state that they derived
+        from the former leader's events.
         """
         if type(key) in FENCED_KEYS and not self._fence.accepts(key, value, self._levels.get(key), node_id):
             return
@@ -194,8 +196,8 @@ class TelemetryHub:
             are_counters = not events and all(
                 type(key) in _COUNTER_KEYS and value is not None and key in self._levels for key, value in levels.items()
             )
-            # Apply removals last. Detecting a stale removal requires the node's current leadership term, which is taken from the other
-            # updates.
+            # Apply gauge removals last. The other updates provide the node's current leadership term, which is needed to tell whether a
+            # removal is stale.
             for key, value in sorted(levels.items(), key=lambda update: update[1] is None):
                 self._store(key, value, node_id)
             for reader in self._readers:
@@ -222,7 +224,7 @@ class TelemetryHub:
             return dict(self._levels)
 
     def view(self) -> LevelView:
-        """A typed view of a copy of all current gauges."""
+        """Return a typed, point-in-time snapshot of all gauges."""
         return LevelView(self.levels())
 
     def forget(self, keys: Iterable[LevelKey]) -> None:

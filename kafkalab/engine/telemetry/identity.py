@@ -9,10 +9,10 @@ from typing import Final, NamedTuple
 UNNAMED: Final = "unnamed client"
 NAME_LENGTH_MAX: Final = 255
 JAVA_NAME_OPTION: Final = "-Dkafkalab.application="
-"""The JVM option that names a Java process. KafkaLab sets it for the processes that it starts."""
+"""The JVM option that sets a Java process's application name. KafkaLab passes it to the processes that it starts."""
 BUILT_IN_PREFIX: Final = "kafkalab."
 BUILT_IN_CONFIG: Final = {"client.software.name": f"{BUILT_IN_PREFIX}confluent-kafka-python"}
-"""The config that marks a librdkafka client as built into KafkaLab.
+"""The config that identifies a librdkafka client as one of KafkaLab's built-in clients.
 
 A built-in client may run in the same process as the user's clients, so it is named after its client id rather than its process.
 """
@@ -42,10 +42,10 @@ _GENERATED_IDS: Final = (
 
 
 class ClientIdentity(NamedTuple):
-    """The application and the instance that a connection belongs to."""
+    """Identifies the application that opened a connection, and the specific instance of that application."""
 
     application: str = ""
-    """A name such as ``billing.py``."""
+    """The application name, such as ``billing.py``."""
     instance: str = ""
     """The client's process id if it is a known local process, or its IP address otherwise. Empty if the node has not seen the client's
     connection.

@@ -33,7 +33,7 @@ class Lifetime(Enum):
 
 
 class KeySpec(NamedTuple, Generic[V_co]):
-    """Declares the value type and lifetime of the gauges that use a key class."""
+    """Declares the value type and lifetime shared by all gauges with the same key class."""
 
     value_type: type[V_co]
     lifetime: Lifetime

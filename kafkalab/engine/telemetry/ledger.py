@@ -24,20 +24,20 @@ LedgerCause = Literal[
     "new_consumer",  # fetched again: a consumer started at the committed offset after a crash, rebalance or reset
     "seek",  # fetched again or skipped: a consumer changed its position
     "not_accepted",  # fetched again: the records were redelivered to a share group because they were not recorded as accepted
-    "commit",  # skipped: a commit or an offset reset moved the group past records that were never delivered
+    "commit",  # skipped: a commit or an offset reset advanced the group's offset beyond records that it never received
     "deleted",  # skipped: the records were removed by retention or by a DeleteRecords request
 ]
 
 LedgerLimit = Literal[
     "acks_0",  # the producer requested no acknowledgements, so missing records do not count as lost
     "unreported",  # a leader's process exited before it had reported all of its activity
-    "broken_connection",  # non-idempotent producer: requests may not have arrived, and responses may not have been read
+    "broken_connection",  # a non-idempotent producer's connection broke, so some requests or responses may have been lost
     "bounds",  # there was more activity than the ledger can track in detail
     "shared_client_id",  # consumers in different groups share a client id, and Fetch requests do not include the group id
 ]
-"""The reasons why a ledger count may be only a lower bound."""
+"""The reasons why one of the ledger's record counts may be lower than the true number."""
 _LIMITED_COUNTS: Final = {"acks_0": ("lost",), "broken_connection": ("reordered", "in_doubt")}
-"""Maps each ``LedgerLimit`` (a reason for incomplete tracking) to the ledger counts that may be too low as a result. A limit that is not
+"""Maps each reason for incomplete tracking (``LedgerLimit``) to the ledger counts that may be too low as a result. A reason that is not
 listed affects all counts.
 """
 
@@ -54,7 +54,7 @@ class LedgerStep(NamedTuple):
 
 
 class LedgerEntry(NamedTuple):
-    """A range of offsets that had the same outcome, with the broker actions that explain it.
+    """A range of records that had the same outcome, together with the broker actions that led to that outcome.
 
     ==============  ===================================  ==========================================================
     kind            ``step``                             ``other``
@@ -88,8 +88,8 @@ class LedgerEntry(NamedTuple):
     error: str = ""
     """The name of the error returned for the failed attempt."""
     failed_ms: float = -1.0
-    """The time of the failed produce attempt that caused the producer to resend the records, or left it unsure whether they were
-    written.
+    """The time when the produce attempt failed. As a result of that failure, the producer either resent the records or could not tell
+    whether they had been written.
     """
 
     @property
@@ -116,15 +116,15 @@ class ProducerCounts(NamedTuple):
     in_doubt: int = 0
     limits: tuple[LedgerLimit, ...] = ()
     rejected: int = 0
-    """The number of records that a broker rejected. Records that got a retriable error are counted only until the producer's next
-    successful write to that partition.
+    """The number of records that a broker rejected. Records rejected with a retriable error are removed from this count once the producer
+    successfully writes to that partition again.
     """
     application: str = ""
     """The producer's application name. Set only for the entries in :attr:`LedgerLevel.applications`."""
 
 
 class GroupCounts(NamedTuple):
-    """The number of offsets in a topic that one group fetched more than once or skipped."""
+    """Counts how many offsets in a topic a consumer group fetched more than once, and how many it skipped."""
 
     group: str
     fetched_again: int = 0
@@ -137,8 +137,8 @@ class GroupFetches(NamedTuple):
 
     group: str
     ranges: tuple[tuple[int, int, int], ...]
-    """A (partition, start offset, end offset) tuple for each partition. The range covers the consecutive offsets that the group received,
-    and ends with its latest fetch.
+    """A (partition, start offset, end offset) tuple for each partition. Each tuple describes the contiguous range of offsets that the group
+    received, up to and including its latest fetch.
     """
 
 
@@ -178,7 +178,7 @@ class LedgerLevel(ByFields):
     groups: tuple[GroupCounts, ...] = ()
     fetches: tuple[GroupFetches, ...] = ()
     applications: tuple[ProducerCounts, ...] = ()
-    """The counts from ``producers``, broken down by both application and client id."""
+    """The same counts as in ``producers``, but grouped by both application and client id."""
 
     def __post_init__(self) -> None:
         # Older recordings have no per-application counts, so derive them from the per-client counts.
@@ -200,7 +200,7 @@ class RecordsLost(Event):
 
     topic: str
     partition: int
-    records: int  # the number of records lost since the previous event for this epoch; the offset range is cumulative
+    records: int  # the number of records lost since the previous event for this leader epoch; the offset range also covers earlier events
     start_offset: int
     end_offset: int
     leader_epoch: int

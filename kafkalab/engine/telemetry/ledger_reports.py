@@ -25,12 +25,14 @@ class LogPlace(NamedTuple):
 
 
 class LeaderBounds(NamedTuple):
-    """The offset bounds of a leader's log, reported when the broker becomes leader and when old records are deleted."""
+    """The start and end offsets of a partition leader's log. They are reported when the broker becomes leader and when old records are
+    deleted.
+    """
 
     place: LogPlace
     leader_epoch: int
     epochs: Sequence[tuple[int, int]]
-    """Each leader epoch in the log with its start offset."""
+    """A (leader epoch, start offset) pair for each epoch in the log."""
     start_offset: int
     end_offset: int
     at_ms: float
@@ -126,7 +128,7 @@ class Given(NamedTuple):
     holes: Sequence[tuple[int, int]] = ()
     """Sorted (start, end) offset ranges for which the consumer received no records. Transaction markers do not have to be listed."""
     is_vague: bool = False
-    """True if ``holes`` is approximate, so some of its ranges may contain records."""
+    """True if the offset gaps in ``holes`` are approximate, so some of them may actually contain records."""
     share_group: str = ""
     """The share group id, if the records were delivered in a ShareFetch response."""
     application: str = ""
@@ -134,7 +136,7 @@ class Given(NamedTuple):
 
 
 class GroupOffset(NamedTuple):
-    """A group offset that a client has committed or fetched."""
+    """A consumer group's offset for a partition, as committed or looked up by a client."""
 
     order_ms: float
     connection: ConnectionId
@@ -162,8 +164,8 @@ class NodeReport(NamedTuple):
     given: Sequence[Given] = ()
     group_offsets: Sequence[GroupOffset] = ()
     left: Sequence[tuple[ConnectionId, float]] = ()
-    """The connections that clients have closed, each paired with the monotonic time of the close (``order_ms``). Only connections that
-    committed or fetched group offsets are included.
+    """The connections that clients have closed, each paired with the monotonic time at which it closed (``order_ms``). Only connections
+    that were used to commit or fetch group offsets are included.
     """
     deleted_topics: Sequence[int] = ()
     deleted_groups: Sequence[str] = ()

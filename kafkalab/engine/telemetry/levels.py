@@ -33,7 +33,9 @@ LEVEL_INTERVAL_MS: Final = 50.0
 SEGMENTS_INTERVAL_MS: Final = 500.0
 """The reporting interval for segments. It is longer than the default, because usually only the segment size changes."""
 LOGS_INTERVAL_MS: Final = 200.0
-"""The reporting interval for log loading and closing progress. It is longer than the default, because progress is shown only as text."""
+"""How often a broker reports its progress in loading or closing logs. This interval is longer than the default, because the progress is
+shown only as text.
+"""
 SEGMENTS_REPORTED_MAX: Final = 1_024
 """The maximum number of segments reported per replica. If there are more, only the newest segments are reported."""
 SEGMENTS_SAMPLED_MAX: Final = 128
@@ -74,7 +76,8 @@ class QuorumKey(NamedTuple):
 
     @staticmethod
     def spec() -> KeySpec[QuorumLevel]:
-        return KeySpec(QuorumLevel, Lifetime.NODE, is_counter=True)  # a role change still wakes readers, because it also emits an event
+        # Readers are still woken up when a node's Raft role changes, because the change also emits an event.
+        return KeySpec(QuorumLevel, Lifetime.NODE, is_counter=True)
 
 
 class PartitionKey(NamedTuple):
@@ -144,7 +147,7 @@ class ClosedConnectionKey(NamedTuple):
 
     node_id: int
     slot: int
-    had_errors: bool  # connections with errors have separate slots, so error-free connections cannot displace them
+    had_errors: bool  # closed connections that had errors are stored separately, so that error-free connections cannot evict them
     kind: str = "closed"
 
     @staticmethod
@@ -244,7 +247,7 @@ class ClockKey(NamedTuple):
 
 class RefusalsKey(NamedTuple):
     node_id: int
-    on_controller: bool  # identifies the authorizer, because a combined broker and controller node has two
+    on_controller: bool  # selects the controller's or the broker's authorizer, because a combined node has both
     kind: str = "refusals"
 
     @staticmethod
@@ -303,7 +306,7 @@ class NodeLevel(ByFields):
     peer_bytes_out: int
     requests: int
     connections: int
-    produced_bytes: int  # record bytes from producers that this node appended as leader
+    produced_bytes: int  # the number of record bytes that this node received from producers and appended as partition leader
     fetched_bytes: int  # record bytes sent to consumers
     bad_input: tuple[tuple[str, int], ...]  # (reason, count) pairs, sorted by reason
 
@@ -360,7 +363,7 @@ class PartitionLevel(NamedTuple):
     replicas: tuple[int, ...]
     isr: tuple[int, ...]
     elr: tuple[int, ...] = ()  # eligible leader replicas: replicas outside the ISR that have all committed records
-    last_known_elr: tuple[int, ...] = ()  # the last known leader, while the partition has no leader
+    last_known_elr: tuple[int, ...] = ()  # the partition's last known leader; set only while it has no leader
     adding: tuple[int, ...] = ()  # replicas being added by a reassignment
     removing: tuple[int, ...] = ()  # replicas that will be removed when the reassignment completes
     recovering: bool = False  # the leader was elected uncleanly and has not recovered yet
@@ -415,7 +418,7 @@ class SegmentsLevel(ByFields):
     first_dirty_offset: int  # the first offset that has not been compacted yet; -1 if compaction is not enabled for this log
     retention: RetentionFacts = KEPT_FOR_EVER
     empty_offsets: int = 0  # the number of offsets that compaction removed from the whole log; -1 if not counted
-    older: int = 0  # the number of segments to take from the end of OlderSegmentsLevel and prepend to ``segments``
+    older: int = 0  # how many of the newest segments in OlderSegmentsLevel must be prepended to ``segments``
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -434,7 +437,7 @@ class ClientMetric(NamedTuple):
     name: str
     labels: tuple[tuple[str, str], ...]  # (name, value), such as ("node_id", "1")
     value: float
-    is_delta: bool  # True if the value is the change since the previous push
+    is_delta: bool  # True if the value is the change since the client last pushed its metrics
 
 
 class PushedMetrics(NamedTuple):
@@ -459,8 +462,8 @@ class ConnectionThrottle(NamedTuple):
     times: int = 0
     total_ms: int = 0
     quota: str = ""  # the most recently exceeded quota
-    last_ms: int = 0  # the duration of the most recent throttle
-    at_ms: float = 0.0  # the start time of the most recent throttle
+    last_ms: int = 0  # how long the connection was throttled the last time
+    at_ms: float = 0.0  # when the connection was last throttled
 
     def after(self, quota: str, throttle_ms: int, now_ms: float) -> ConnectionThrottle:
         """Return a copy of these statistics that includes one more throttled response."""
@@ -504,7 +507,8 @@ class ConnectionLevel(ByFields, FromApplication):
     security: str = ""  # the security protocol and SASL mechanism, e.g. "SASL_SSL, SCRAM-SHA-256"
     quotas: tuple[AppliedQuota, ...] = ()
     throttled: ConnectionThrottle = NEVER_THROTTLED
-    changelog_reads: tuple[tuple[str, int, int, int], ...] = ()  # a restore consumer's last fetch: topic, partition, offset, high watermark
+    # (topic, partition, offset, high watermark) tuples from the last fetch by a Kafka Streams restore consumer.
+    changelog_reads: tuple[tuple[str, int, int, int], ...] = ()
     fetch_offsets: tuple[int, ...] = ()  # the fetch offset for each entry in ``reads``; set only for Kafka Streams consumers
     application: str = ""  # empty until the client has sent something
     instance: str = ""  # see ClientIdentity
@@ -549,7 +553,7 @@ class GroupLevel(ByFields):
     members: tuple[GroupMemberLevel, ...]
     coordinator_epoch: int = -1  # leader epoch of the group's __consumer_offsets partition; used to detect stale updates
     group_type: str = "classic"  # "classic", "consumer", "streams" or "share"; for non-classic groups, ``generation`` is the epoch
-    assignment_epoch: int = -1  # the group epoch of the target assignment; -1 in classic groups
+    assignment_epoch: int = -1  # the group epoch for which the target assignment was computed; -1 in classic groups
     streams: StreamsFacts | None = None  # set for a Streams application
 
 
@@ -599,7 +603,7 @@ class LogsLevel(ByFields):
 
 
 class LinkState(NamedTuple):
-    """The faults injected into traffic from ``source`` to ``target``. Endpoint -1 means all clients."""
+    """The faults injected into traffic from ``source`` to ``target``. In either field, -1 means all clients."""
 
     source: int
     target: int
@@ -673,7 +677,7 @@ KEY_SPECS: Final[Mapping[type[LevelKey], KeySpec[Level]]] = {key_class: key_clas
 
 
 def key_classes(*lifetimes: Lifetime) -> frozenset[type[LevelKey]]:
-    """Return the key classes that have any of the given lifetimes."""
+    """Return the gauge key classes that declare one of the given lifetimes."""
     return frozenset(key_class for key_class, spec in KEY_SPECS.items() if spec.lifetime in lifetimes)
 
 

@@ -24,7 +24,7 @@ class DriverState(StrEnum):
     KRAFT_CONTROLLER_TO_BROKER_COMM = "KRAFT_CONTROLLER_TO_BROKER_COMM"
     DUAL_WRITE = "DUAL_WRITE"
     HANDED_BACK = "HANDED_BACK"
-    """The final state of a rollback: ZooKeeper has all the metadata, and a broker can be elected controller again."""
+    """The final state after a migration is rolled back. ZooKeeper has all the metadata, and a broker can be elected controller again."""
 
 
 class MigrationStep(StrEnum):
@@ -72,7 +72,7 @@ class MigrationLevel(ByFields):
     """The migration status. The host reports it for clusters that were started in ZooKeeper mode."""
 
     modes: ClusterModes
-    """The node modes stored in the data directory. A node's new mode is stored before the node restarts."""
+    """Each node's metadata mode, as saved in the data directory. A new mode is saved before the node is restarted in that mode."""
     is_busy: bool = False
     """Whether a migration or rollback command is running."""
     step: MigrationStep | None = None
@@ -89,8 +89,8 @@ class MigrationDriverLevel(ByFields):
 
     state: DriverState
     epoch: int
-    """The quorum epoch. A former leader that is paused or isolated cannot remove its gauge, so readers use the epoch to detect stale
-    values.
+    """The quorum epoch. Readers use it to detect stale values, because a former leader cannot remove its gauge while it is paused or
+    isolated.
     """
     is_copied: bool
     awaited: tuple[int, ...]

@@ -41,8 +41,8 @@ class EpochStart(NamedTuple):
 class TransactionRange(NamedTuple):
     """The offset range of an open or aborted transaction.
 
-    The range ends at the last record of an open transaction, or at the marker of an aborted transaction. Not all records in the range
-    necessarily belong to the transaction.
+    For an open transaction, the range ends at its last record. For an aborted transaction, it ends at the abort marker. The range may also
+    contain records that are not part of the transaction.
     """
 
     first_offset: int
@@ -63,7 +63,7 @@ class CleanerState(StrEnum):
     """The cleaner's state for a log."""
 
     WAITING = "waiting"
-    DUE = "due"  # the cleaner's next check will pick up the log
+    DUE = "due"  # the log will be selected for compaction the next time the cleaner runs
     RUNNING = "running"
     OFF = "off"
     MOVING = "moving"  # the log is being copied to another directory
@@ -96,8 +96,7 @@ class CleanerFacts(NamedTuple):
 class OutlineLevel(NamedTuple):
     """A summary of one replica's log, as reported by its broker.
 
-    A new leader epoch is published at the same time as the replica's offsets. All other changes are published at the same time as the
-    replica's segment list.
+    Leader epoch changes are published together with the replica's offsets. All other changes are published together with its segment list.
     """
 
     epochs: tuple[EpochStart, ...] = ()
@@ -107,8 +106,9 @@ class OutlineLevel(NamedTuple):
     truncation: Truncation | None = None  # the most recent truncation since the broker started
     cleaner: CleanerFacts | None = None  # None if compaction is not enabled for the log
     delete_horizon_ms: int = -1  # when compaction can remove the oldest remaining tombstone or marker; -1 if there is none
-    rolls_after_ms: int = -1  # a record with a timestamp after this value rolls the active segment; -1 if the segment is empty
-    check_interval_ms: int = -1  # the interval between cleaner checks (retention checks for uncompacted logs); -1 if not reported
+    rolls_after_ms: int = -1  # appending a record with a later timestamp causes the active segment to roll; -1 if the segment is empty
+    # How often the log is checked for compaction (or for retention, if it is not compacted); -1 if not reported.
+    check_interval_ms: int = -1
 
 
 NO_OUTLINE: Final = OutlineLevel()

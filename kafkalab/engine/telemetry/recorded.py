@@ -27,7 +27,7 @@ class FailureNoted(Event):
 
 
 class Sight(NamedTuple):
-    """The subject of a scenario step: a group, a partition, all partitions of a topic, or the whole cluster."""
+    """Identifies what a scenario step is about: a group, a partition, all partitions of a topic, or the whole cluster."""
 
     topic: str = ""
     partition: int = -1

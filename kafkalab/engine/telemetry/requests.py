@@ -12,11 +12,11 @@ TEXT_KEPT_MAX: Final = 400
 RULE_NUMBER: Final = "rule"
 """The key in ``GivenError.numbers`` that holds the id of the fault rule that injected the error. Injected errors have no other keys."""
 CONNECTION_CLOSED: Final = "CONNECTION_CLOSED"
-"""A pseudo error name: the broker closed the connection instead of responding."""
+"""A placeholder error name, used when the broker closed the connection instead of responding."""
 _ROUTINE: Final = frozenset({"MEMBER_ID_REQUIRED", "REBALANCE_IN_PROGRESS", "COORDINATOR_LOAD_IN_PROGRESS", "CONCURRENT_TRANSACTIONS"})
 
 Number = int | str | tuple[int, ...]
-"""A value that explains an error: a count, an offset, a state, or broker ids."""
+"""A diagnostic value attached to an error, such as a count, an offset, a state or a list of broker ids."""
 
 
 class GivenError(NamedTuple):
@@ -60,7 +60,9 @@ class ErrorTrail:
         return tuple(self._errors.values())
 
     def add_error(self, given: GivenError) -> None:
-        """Record an error. If it already occurred for the same API and subject, increment its count and update ``numbers``."""
+        """Record an error. If the same error has already occurred for this API and resource (``subject``), increment its count and update
+        ``numbers``.
+        """
         key = (given.error, given.api, given.subject)
         earlier = self._errors.pop(key, None)
         self._errors[key] = given if earlier is None else given._replace(first_ms=earlier.first_ms, times=earlier.times + 1)

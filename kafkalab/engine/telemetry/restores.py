@@ -49,8 +49,8 @@ def restores(
         if connection.changelog_reads and (member := members.get(thread_of(connection.client_id))):
             for topic, partition, offset, end_offset in connection.changelog_reads:
                 task = _active_task(group.streams, member, topic, partition)
-                # Skip finished restores, whose last fetch is still in telemetry. A task writes to its changelog only after restoring it, so
-                # the restore has finished if the changelog has grown since that fetch.
+                # Skip restores that have finished, even though their last fetch still appears in telemetry. A task does not write to its
+                # changelog until its state is restored. If the changelog has grown since that fetch, the restore must be complete.
                 if task is not None and (high_watermark(topic, partition) or 0) <= end_offset:
                     restore = StoreRestore(member.member_id, task, topic, partition, offset, end_offset)
                     # Use the highest offset. After a leader change, the connection to the former leader still reports an older fetch.

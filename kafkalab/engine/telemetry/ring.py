@@ -21,8 +21,8 @@ from weakref import WeakSet
 
 CAPTURE_MB: Final = 32
 CHUNK_OVERHEAD_BYTES: Final = 400
-"""The memory overhead of a :class:`RowChunk`, in addition to its encoded requests. The overhead covers the tuple, its numeric fields and
-the ring buffer's index entries.
+"""The memory that a :class:`RowChunk` uses in addition to its encoded requests. This covers the tuple itself, its numeric fields and its
+entries in the ring buffer's index.
 """
 CLIENT_SLOTS: Final = 32
 """The number of client ids that can have their own queues in the capture buffer. Additional client ids share the existing queues.
@@ -34,7 +34,8 @@ TOPIC_NAMES_KEPT_MAX: Final = 50_000
 IDLE_WEIGHT: Final = 8
 """Makes empty fetches and routine heartbeats more likely to be evicted from the capture buffer.
 
-Entries are evicted from the largest queue. When sizes are compared, queues that hold these requests are weighted by this factor.
+When the capture buffer is full, entries are evicted from the largest queue. For this comparison, the size of a queue that holds empty
+fetches or routine heartbeats is multiplied by this factor.
 """
 FREED_SHARE: Final = 256
 """Each eviction frees up to ``1 / FREED_SHARE`` of the capture buffer. Evicting in bulk avoids searching for the largest queue on every
@@ -51,13 +52,13 @@ CONNECTION_KIND: Final = -3
 
 
 class Delivery(StrEnum):
-    """The progress of a request and its response."""
+    """The delivery status of a captured request and its response."""
 
     QUEUED = "queued"
     """The request is queued behind an earlier request on its connection."""
     WAITING = "waiting"
     SENDING = "sending"
-    """The response has not left the node: the link is cut or slow, or the client is not reading."""
+    """The response has not left the node yet, either because the network link is blocked or slow, or because the client is not reading."""
     DELIVERED = "delivered"
     """The whole response was written to an open connection. A broker cannot tell whether the client read the response."""
     LOST = "lost"
@@ -100,7 +101,7 @@ class RowChunk(NamedTuple):
     delivery: Delivery
     cause: ClosingCause
     packed: bytes
-    ended_ms: float = 0.0  # the monotonic time of the node exit that interrupted these requests, if any
+    ended_ms: float = 0.0  # if the node exited while these requests were in progress, the monotonic time at which it exited
 
 
 class CapturedBatch(NamedTuple):
@@ -108,7 +109,8 @@ class CapturedBatch(NamedTuple):
 
     node_id: int
     finished: Sequence[RowChunk]
-    unfinished: Mapping[int, Sequence[RowChunk]]  # requests in progress, by connection; replaces the previous list
+    # The requests still in progress on each connection; each list replaces the one previously reported for that connection.
+    unfinished: Mapping[int, Sequence[RowChunk]]
     topic_names: Mapping[uuid.UUID, str]
     dropped: int = 0
 
@@ -128,9 +130,9 @@ class RingUpdate(NamedTuple):
     """
 
     cursor: Cursor
-    finished: Sequence[tuple[int, int, RowChunk]]  # sequence number, queue, chunk
+    finished: Sequence[tuple[int, int, RowChunk]]  # (sequence number, queue id, chunk) tuples for completed requests
     unfinished: Sequence[RowChunk]
-    floors: Mapping[int, int]  # the sequence number of the most recently evicted chunk, keyed by queue
+    floors: Mapping[int, int]  # for each queue, the sequence number of the last chunk that was evicted from it
     topic_names: Mapping[uuid.UUID, str]
     since_ms: float  # requests that started before this monotonic time have been cleared
     dropped: int
@@ -218,8 +220,8 @@ class RequestRing:
             return RingUpdate(
                 cursor=Cursor(self._id, self._sequence),
                 finished=list(takewhile(lambda entry: entry[0] > after, reversed(self._chunks.values())))[::-1],
-                # Each connection submits its "connection closed" entry in advance, in case its node dies. Hide that entry while the node is
-                # running.
+                # Each connection creates its "connection closed" entry in advance, because it cannot do so after its node is killed. Hide
+                # that entry while the node is still running.
                 unfinished=[chunk for chunks in self._unfinished.values() for chunk in chunks if chunk.kind != CONNECTION_KIND],
                 floors=dict(self._floors),
                 topic_names={

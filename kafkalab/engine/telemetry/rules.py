@@ -75,7 +75,7 @@ class Rule(ByFields):
 
     @property
     def effect(self) -> Effect:
-        """The rule's single effect. The rule must be valid."""
+        """The rule's effect. This assumes that the rule is valid, and therefore has exactly one effect."""
         return self.effects[0]
 
     @property
@@ -124,7 +124,7 @@ class AppliedRule(NamedTuple):
     effect: str
     """The value of an :class:`Effect`."""
     detail: str = ""
-    """Depending on the effect: the error name, the duration, or the edits made to a held request."""
+    """Details of the rule's effect: the name of the injected error, the duration, or the edits made to a held request."""
     waited_ms: float = 0.0
     """How long the request was held or delayed."""
 
@@ -162,10 +162,10 @@ class HeldRequest(ByFields, FromApplication):
     gives_up_ms: float
     """The estimated wall-clock time at which the client will time out.
 
-    Most requests do not include the client's timeout, so the default value is assumed.
+    Most requests do not include the client's timeout, so the estimate assumes that the client uses the default timeout.
     """
     timeout_setting: str
-    """The client config that determines ``gives_up_ms``."""
+    """The name of the client timeout config that ``gives_up_ms`` is based on."""
     fields: tuple[HeldField, ...]
     application: str = ""
     instance: str = ""

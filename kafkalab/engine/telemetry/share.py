@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 RANGES_REPORTED_MAX: Final = 256
 """The maximum number of in-flight offset ranges reported per share-partition.
 
-The ranges with the lowest offsets take priority, because they prevent the start offset from advancing.
+If there are too many ranges, those with the lowest offsets are reported, because they are what keeps the start offset from advancing.
 """
 SETBACKS_REPORTED_MAX: Final = 16
 GIVEN_UP_RANGES_MAX: Final = 128
@@ -49,7 +49,7 @@ class RangeInFlight(NamedTuple):
     last_offset: int
     state: DeliveryStateName
     delivery_count: int
-    member_id: str = ""  # the lock holder, while the records are acquired
+    member_id: str = ""  # the member that holds the acquisition lock; set only while the records are acquired
     client_id: str = ""
     lock_ends_ms: int = -1  # when the acquisition lock expires, according to the leader's wall clock
 
@@ -67,7 +67,7 @@ class Setback(NamedTuple):
 
 
 class DeliveryCounts(NamedTuple):
-    """The number of offsets with each delivery outcome since the leader loaded the share-partition."""
+    """Counts of offsets by delivery outcome, accumulated since the leader loaded the share-partition."""
 
     acquired: int = 0
     accepted: int = 0
@@ -81,7 +81,9 @@ class DeliveryCounts(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class InFlightLevel(ByFields):
-    """A share group's progress in a partition. In each leader epoch, reporting starts with the group's first fetch."""
+    """A share group's progress in a partition. It is not reported until the group has fetched from the partition in the current leader
+    epoch.
+    """
 
     leader_epoch: int
     start_offset: int  # all records below this offset have been acknowledged or archived
@@ -95,7 +97,7 @@ class InFlightLevel(ByFields):
     dead_letter_topic: str = ""
     dead_letter_error: str = ""  # why the last write to the dead-letter topic failed
     given_up: tuple[Setback, ...] = ()  # the latest failed deliveries that will not be retried
-    outcomes_from: int = -1  # ``given_up`` lists all failures from this offset onward; -1 if not reported
+    outcomes_from: int = -1  # the offset from which the list of failed deliveries in ``given_up`` is complete; -1 if not reported
     has_complete_counts: bool = False  # True if the group had no earlier state for this partition, so the counts cover all deliveries
 
     def count(self, *states: DeliveryStateName) -> int:

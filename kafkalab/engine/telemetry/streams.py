@@ -6,9 +6,9 @@ import re
 from typing import Final, Literal, NamedTuple
 
 TaskName = tuple[str, int]
-"""A task's subtopology id and partition. Kafka Streams formats this pair as, for example, ``0_3``."""
+"""A task's subtopology id and partition number. Kafka Streams joins them with an underscore, as in ``0_3``."""
 GLOBAL_CONSUMER: Final = "-global-consumer"
-"""The client id suffix of the consumer that reads the topics of global stores."""
+"""The client id suffix of the Kafka Streams consumer that populates global state stores."""
 _THREAD: Final = re.compile(rf"-(?:StreamThread|StateUpdater)-\d|{GLOBAL_CONSUMER}$")
 
 
@@ -41,7 +41,7 @@ class ProcessorFacts(NamedTuple):
 
 
 class InstanceTasks(NamedTuple):
-    """The tasks of one streams group member (a stream thread). This includes tasks that the member still has to revoke."""
+    """The tasks owned by one streams group member (a stream thread), including tasks that are pending revocation."""
 
     member_id: str
     process_id: str  # the same for all threads of an instance

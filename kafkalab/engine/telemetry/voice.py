@@ -22,7 +22,7 @@ class Voice:
         self.cluster = cluster
 
     def tr(self, text: str) -> str:
-        """Translate a text or template."""
+        """Translate a string or message template."""
         return text
 
     def trn(self, singular: str, plural: str, n: int, /, **values: object) -> str:
@@ -58,7 +58,7 @@ class Voice:
         return ", ".join(self.tr("clients") if party < 0 else self.node(party) for party in ids)
 
     def by(self, cause: str) -> str:
-        """Name the originator of an action: ``by you``, or ``by signal 9`` if a process was killed externally."""
+        """Return a phrase that says who performed an action: ``by you``, or ``by signal 9`` if a process was killed externally."""
         return self.tr("by {cause}").format(cause=self.message(cause)) if cause else ""
 
 
@@ -73,7 +73,7 @@ class Words:
 
 
 class Wording(NamedTuple):
-    """The formatter and log level of an event class."""
+    """Specifies how events of one class are formatted, and the level at which they are logged."""
 
     words: Callable[[Any, Voice], Words]
     level: int | Callable[[Any], int] = logging.INFO

@@ -21,7 +21,7 @@ VALUE_REPORTED_BYTES_MAX: Final = 1_024
 EnsembleState = Literal["looking", "synchronizing", "following", "leading"]
 """The state of a ZooKeeper server. Clients are served only in the ``following`` and ``leading`` states.
 
-A newly elected leader stays in ``synchronizing`` until a majority of the servers has replicated its history.
+A newly elected leader stays in the ``synchronizing`` state until a majority of the servers have replicated its transaction history.
 """
 Synchronization = Literal["DIFF", "TRUNC", "SNAP"]
 SessionState = Literal["connected", "disconnected", "expired"]
@@ -76,7 +76,7 @@ class SessionFacts(NamedTuple):
     session_id: int
     broker_id: int  # -1 if the client is not a broker
     timeout_ms: int
-    left_ms: float  # the time left until the session expires, at the time of this report; client activity resets it
+    left_ms: float  # the time remaining before the session expires, as of this report; any client activity resets the timeout
 
 
 class ZkSessionsKey(NamedTuple):
@@ -170,7 +170,7 @@ class EnsembleLeaderElected(Event):
 
     epoch: int
     followers: tuple[int, ...]  # the followers that have synchronized so far
-    last_zxid: int  # the winner's last zxid at the time of the election
+    last_zxid: int  # the new leader's last zxid at the time of the election
     cause: str = ""  # the reason the server started the election
 
 
@@ -213,15 +213,15 @@ class ControllerElectionStepped(Event):
 
     - ``vacant``: the broker's watch fired because ``/controller`` was deleted.
     - ``won``, ``lost``: the outcome of the broker's attempt to create ``/controller``.
-    - ``read``: the winner has loaded the cluster state from ZooKeeper.
-    - ``pushed``: all reachable brokers have responded to the winner's initial requests.
+    - ``read``: the newly elected controller has loaded the cluster state from ZooKeeper.
+    - ``pushed``: all reachable brokers have responded to the new controller's initial requests.
     - ``resigned``: the broker is no longer the controller.
     """
 
     step: ElectionStep
     controller_epoch: int  # the new epoch for the "won", "read" and "pushed" steps; otherwise the last known epoch
-    winner_id: int = -1  # set for the "lost" step, if the winner is known
+    winner_id: int = -1  # the id of the broker that won the election, if known; set only for the "lost" step
     znodes: int = 0  # the number of znodes; set for the "read" step
     partitions: int = 0  # the number of partitions; set for the "read" and "pushed" steps
     brokers: int = 0  # the number of brokers; set for the "pushed" step
-    cause: str = ""  # set for the "resigned" step
+    cause: str = ""  # why the controller resigned; set only for the "resigned" step

@@ -109,7 +109,7 @@ def subject_of(der: bytes) -> str:
 def _attribute_text(attribute: x509.NameAttribute[str | bytes]) -> str:
     if attribute.rfc4514_attribute_name != attribute.oid.dotted_string or isinstance(attribute.value, bytes):
         return attribute.rfc4514_string()
-    # RFC 2253, section 2.4: attribute types that have no keyword (e.g. email address) have their values written as DER bytes.
+    # If an attribute type has no short name in RFC 2253 (e.g. email address), its value is written in DER form. See section 2.4.
     value = attribute.value.encode()
     length = len(value).to_bytes(max(1, (len(value).bit_length() + 7) // 8))
     if len(value) >= 0x80:

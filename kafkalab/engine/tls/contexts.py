@@ -24,8 +24,8 @@ is signed with SHA-1.
 _SYSTEM_BUNDLES: Final = ("/etc/ssl/cert.pem", "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt")
 """Common locations of the system CA bundle.
 
-When Python is bundled with the app, its OpenSSL looks for CAs only in the paths of the build machine. Those paths may not exist on the
-user's machine.
+The OpenSSL library in the app's bundled Python looks for CA certificates only in paths that were set at build time. Those paths may not
+exist on the user's machine.
 """
 
 
@@ -60,7 +60,8 @@ def client_context(settings: Mapping[str, str]) -> ssl.SSLContext:
 
 
 def https_context(settings: Mapping[str, str]) -> ssl.SSLContext:
-    """Build the TLS context for an HTTPS client. Unless a trust store is configured, the operating system verifies the server.
+    """Build the TLS context for an HTTPS client. Unless a trust store is configured, the operating system verifies the server's
+    certificate.
 
     :raises ConfigError: if a config is invalid.
     """

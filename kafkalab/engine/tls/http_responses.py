@@ -1,4 +1,4 @@
-"""Retry logic and truncated response detection, shared by all HTTP clients."""
+"""Helpers that all HTTP clients use to retry requests and detect truncated responses."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ CHUNK_BYTES: Final = 1 << 16
 
 
 class TruncatedResponse(OSError):
-    """The connection closed in the middle of the body."""
+    """Raised when the connection closes before the entire response body has been received."""
 
     def __init__(self, received_bytes: int) -> None:
         super().__init__(translatable("the response was truncated after {count} bytes").format(count=received_bytes))

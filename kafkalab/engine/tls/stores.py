@@ -1,6 +1,6 @@
 """Reads the key store and trust store from Kafka's ``ssl.*`` configs, in PEM, PKCS #12 or JKS format.
 
-Errors name the config to fix, and never contain a password or key.
+Error messages say which config needs to be fixed, and never contain a password or key.
 """
 
 from __future__ import annotations
@@ -38,7 +38,8 @@ _KEY: Final = "ssl.keystore.key"
 _CHAIN: Final = "ssl.keystore.certificate.chain"
 _KEY_PASSWORD: Final = "ssl.key.password"
 _TRUSTED: Final = "ssl.truststore.certificates"
-# Use an atomic group, because possessive quantifiers on groups match incorrectly before Python 3.11.5. Debian 12 ships an affected version.
+# Use an atomic group instead of a possessive quantifier. Possessive quantifiers on groups are buggy before Python 3.11.5, and Debian 12
+# ships an affected version.
 _PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?>(?:[^-]++|-(?!-))*))-----END \1-----")
 _DSA_KEY: Final = bytes.fromhex("06072a8648ce380401")
 """The object identifier for DSA, the default key algorithm in old versions of keytool."""
@@ -141,8 +142,8 @@ class _Store:
         if declared not in (JKS, PKCS12, PEM):
             raise ConfigError(f"{prefix}.type", None, f"{prefix}.type must be JKS, PKCS12 or PEM, not {declared}.")
         self._type = self._detect_type()
-        # Only a mismatch between PEM and non-PEM matters. Java can open JKS and PKCS #12 files no matter which of those two types is
-        # configured.
+        # The configured store type only has to be right about whether the file is PEM. Java can open both JKS and PKCS #12 files with
+        # either of those two types configured.
         if (self._type == PEM) != (declared == PEM):
             raise self.error(f"the content is {self._type}, but the type is {declared}. Set {prefix}.type={self._type}")
 
@@ -273,7 +274,9 @@ class _Store:
         return store.key, others if store.cert is None else chain_of(store.cert.certificate, others)
 
     def _pkcs12_trust(self) -> tuple[list[x509.Certificate], list[x509.Certificate]]:
-        """Split the certificates into trusted and untrusted. Java trusts certificates that are marked as trusted or belong to a key."""
+        """Split the certificates into those that Java would trust and those that it would not. Java trusts a certificate if it is marked as
+        trusted or is associated with a private key.
+        """
         store = self._pkcs12()
         marked = marked_certificates(self._data, self._password or "")
         trusted = [] if store.cert is None else [store.cert.certificate]
@@ -288,8 +291,8 @@ class _Store:
         try:
             return pkcs12.load_pkcs12(self._data, self._password.encode() if self._password else None)
         except ValueError:
-            # Check whether the problem is the key rather than the store password. If the certificates decrypt with the store password and
-            # fail to decrypt with a deliberately wrong one, the store password is correct.
+            # Determine whether loading failed because of the private key or because of the store password. The store password is correct if
+            # the certificates can be decrypted with it, but not with a deliberately wrong password.
             if marked_certificates(self._data, self._password or "") and marked_certificates(self._data, f"not {self._password}") is None:
                 why = (
                     "its key has a separate password or is a DSA key. Unlike Java, KafkaLab requires an RSA or EC key with the same "

@@ -11,8 +11,8 @@ from kafkalab.engine.common.texts import translatable
 def system_context() -> ssl.SSLContext:
     """Return a TLS context that uses the operating system's trust store.
 
-    The default context is not enough when Python is bundled with the app, because its OpenSSL searches only the CA paths of the build
-    machine.
+    The default context is not enough, because the OpenSSL library in the app's bundled Python looks for CA certificates only in paths that
+    were set at build time.
     """
     if os.path.isfile(authorities := os.environ.get("SSL_CERT_FILE", "")):
         return ssl.create_default_context(cafile=authorities)

@@ -1,4 +1,4 @@
-"""Queries state that only the active controller has: the quorum and ongoing reassignments."""
+"""Queries the quorum state and ongoing reassignments, which are available only from the active controller."""
 
 from __future__ import annotations
 
@@ -39,8 +39,8 @@ def survey_controller(survey: BrokerSurvey) -> None:
                     voters=tuple(voter.replica_id for voter in quorum.current_voters),
                 )
     survey.node_id = survey.client.controller()
-    # Kafka-compatible services without DescribeQuorum may report an arbitrary broker as the controller. Trust the controller id only in
-    # ZooKeeper mode. A broker is in ZooKeeper mode if it supports LeaderAndIsr.
+    # Trust the controller id only in ZooKeeper mode, because Kafka-compatible services without DescribeQuorum may report an arbitrary
+    # broker as the controller. A broker is in ZooKeeper mode if it supports LeaderAndIsr.
     if survey.node_id is not None and survey.client.version(survey.node_id, ApiKey.LEADER_AND_ISR) is not None:
         survey.levels[ZkBrokerKey(survey.node_id)] = ZkBrokerLevel(controller_id=survey.node_id)
         # A ZooKeeper-mode cluster has no KRaft quorum, so do not report the quorum data as missing.

@@ -102,7 +102,7 @@ class Poller:
                 cpu_s = self.poll()
             except ClientError as e:
                 self._on_connection_lost(str(e))
-            except Exception as e:  # Report lost contact on any error, so that stale metrics do not look current.
+            except Exception as e:  # Treat any error as a lost connection, so that stale metrics do not look current.
                 _log.exception("polling failed")
                 self._on_connection_lost(f"{type(e).__name__}: {e}")
             self._due.wait(max(INTERVAL_S, cpu_s / CPU_SHARE))
@@ -126,8 +126,8 @@ class Poller:
             survey_topics(topics, metadata, of_controller, self._min_isr)
         levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, _OF_CONTROLLERS)}
         brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
-        # Apply the stale results from failed brokers first. If a group has moved, the data from its new coordinator then overwrites the
-        # stale data.
+        # Merge the results from failed brokers first, because they are stale. If a group has moved to a new coordinator, that coordinator's
+        # results then take precedence.
         for survey in sorted(brokers.values(), key=lambda survey: not survey.failure):
             levels |= survey.levels
         at_ms = time.time() * 1000

@@ -20,14 +20,14 @@ _NO_QUORUM: Final = translatable("No active controller is responding.")
 
 
 class Sightings:
-    """Tracks node availability. Each method returns events for the changes it detects."""
+    """Tracks which nodes are online. Each method returns events that describe what has changed."""
 
     def __init__(self) -> None:
         self._nodes: dict[int, NodeSighted] = {}
         self._voters: tuple[int, ...] = ()
 
     def update(self, metadata: ClusterMetadata, failures: Mapping[int, str], quorum: Mapping[LevelKey, Level], at_ms: float) -> list[Event]:
-        """Apply the results of a poll; ``failures`` holds the error of each broker that did not respond."""
+        """Apply the results of a poll. ``failures`` maps each broker that did not respond to its error."""
         voters = next((level.voters for level in LevelView(quorum).of(QuorumKey).values()), ())
         self._voters = voters or self._voters
         brokers = {

@@ -25,7 +25,7 @@ Levels = Mapping[lv.LevelKey, lv.Level]
 def survey_topics(survey: BrokerSurvey, metadata: ClusterMetadata, moves: Levels, min_isr: dict[str, int]) -> None:
     """Record the state of all topics and partitions. Their creation order is unknown, so views sort them by name.
 
-    :param moves: the reassignments in progress.
+    :param moves: the partition reassignments that are in progress.
     :param min_isr: a cache of ``min.insync.replicas`` values, keyed by topic. Missing topics are queried and added to the cache.
     """
     topics = [topic for _, topic in sorted(metadata.topics.items()) if topic.partitions]

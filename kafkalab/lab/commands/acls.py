@@ -61,7 +61,7 @@ class AclCommands:
         host: str = WILDCARD,
         timeout: float = TIMEOUT_S,
     ) -> None:
-        """Remove the ACL that :meth:`add_acl` adds with the same arguments."""
+        """Remove an ACL. The arguments are the same as for :meth:`add_acl`."""
         from kafkalab.client.acls import delete_acls
 
         with _session(self._admin, translatable("Removing an ACL"), timeout) as client:

@@ -152,7 +152,9 @@ class ClientCommands(WireCommands, AclCommands):
         *,
         timeout: float = COMMAND_TIMEOUT_S,
     ) -> TopicSnapshot:
-        """Create a topic and wait until each partition has a leader. Pass -1 to use the broker default."""
+        """Create a topic and wait until each partition has a leader. Pass -1 as the partition count or replication factor to use the broker
+        default.
+        """
         from kafkalab.client.topics import create_topic
 
         settings = {key: setting_text(value) for key, value in (config or {}).items()}
@@ -176,7 +178,7 @@ class ClientCommands(WireCommands, AclCommands):
         """Change topic configs and wait until the brokers have applied them. A value of None removes the config."""
         self._alter(translatable("Changing topic {topic!r}").format(topic=name), name, config, timeout)
 
-    # This command is local-only because broker configs can refer to files, such as key stores.
+    # Broker configs can refer to files such as key stores, so the control API accepts this command only when bound to a loopback address.
     @command(
         "Change configs for all brokers", tip="Takes effect immediately. Per-broker and per-topic configs take precedence.", local_only=True
     )
@@ -358,7 +360,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
 
     @command("Add a broker", tip="Adds an empty broker. Existing partitions are not moved to it automatically, but new topics can use it.")
     def add_broker(self, rack: str | None = None, *, timeout: float = COMMAND_TIMEOUT_S) -> int:
-        """Add a broker, wait until it is online, and return its id. The broker is saved in the data directory."""
+        """Add a broker, wait until it is online, and return its id. The new cluster layout is saved in the data directory."""
         return self._add_broker(rack, timeout)
 
     @command(
@@ -369,8 +371,8 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     def remove_broker(self, node_id: NodeId, *, timeout: float = REMOVAL_TIMEOUT_S) -> None:
         """Move all replicas off a broker, then stop it, unregister it and delete its files. The broker may already be down.
 
-        The command is rejected if a partition would lose a replica or records. On timeout, the reassignment continues and the broker is not
-        removed.
+        The command is rejected if it would leave a partition with fewer replicas or cause data loss. On timeout, the reassignment continues
+        and the broker is not removed.
         """
         self._remove_broker(node_id, timeout)
 
@@ -378,12 +380,14 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
 
     @command(_describe_fill_disk, title="Fill disk", tip="Simulates a full disk so that writes fail.", menu=FAULTS)
     def fill_disk(self, node_id: NodeId, directory: int | None = None, *, free_bytes: int = 0) -> None:
-        """Simulate a full disk after another ``free_bytes`` bytes, for one log directory (numbered from 1) or all of them."""
+        """Simulate a disk that fills up after another ``free_bytes`` bytes are written. The fault applies to one log directory (numbered
+        from 1) or to all of them.
+        """
         self._disks.set_fault(node_id, directory, "full", free_bytes)
 
     @command(_describe_break_disk, title="Inject disk fault", tip="Makes the disk fail, become read-only or disappear.", menu=FAULTS)
     def break_disk(self, node_id: NodeId, directory: int | None = None, *, kind: DiskKind = "broken") -> None:
-        """Break a node's disk: ``broken`` (reads and writes fail), ``read_only`` or ``vanished``.
+        """Simulate a disk failure on a node. The kind of failure is ``broken`` (reads and writes fail), ``read_only`` or ``vanished``.
 
         Log directories are numbered from 1. A broker with several log directories keeps running unless the first one fails.
         """
@@ -398,7 +402,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         menu=FAULTS,
     )
     def heal_disk(self, node_id: NodeId) -> None:
-        """Remove all disk faults of a node. Log directories that have failed are used again after a restart."""
+        """Clear all disk faults on a node. Log directories that have already failed stay offline until the node restarts."""
         self._disks.heal(node_id)
 
     # --- links and clocks ----------------------------------------------------------------------------
@@ -412,8 +416,9 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     def isolate(self, a: Party, b: Party | None = None) -> None:
         """Block traffic between two endpoints in both directions. An endpoint is a node id, ``"clients"`` or ``"zookeeper"``.
 
-        Existing connections stay open, but neither data nor disconnects get through, and new connections cannot be opened. Each side only
-        detects this through timeouts. If ``b`` is omitted, the node is isolated from all other nodes, but not from clients.
+        Existing connections stay open, but no data gets through, and neither side is notified if the other disconnects. New connections
+        cannot be opened. Each side can detect the fault only through timeouts. If ``b`` is omitted, the node is isolated from all other
+        nodes, but not from clients.
         """
         self._links.isolate(a, b)
 
@@ -464,14 +469,16 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
 
     @command(_describe_heal, title="Heal", tip="Removes network faults and delivers any delayed data.", menu=FAULTS)
     def heal(self, a: Party | None = None, b: Party | None = None) -> None:
-        """Remove network faults between two endpoints, on all links of one endpoint, or everywhere. Delayed data is delivered."""
+        """Clear network faults between two endpoints, on all links to and from one endpoint, or across the whole cluster. Any data that was
+        held up is then delivered.
+        """
         self._links.heal(a, b)
 
     @command(_describe_jump_clock, title="Shift clock", tip="Changes the wall clock only. Timers are not affected.", menu=FAULTS)
     def jump_clock(self, node_id: NodeId, seconds: float) -> None:
         """Move a node's wall clock forward by ``seconds``, or back if the value is negative.
 
-        Timers are not affected. The offset persists across restarts until you reverse it.
+        Timers are not affected. The clock stays shifted, even across restarts, until you undo the change.
         """
         with self._supervisor.changed:
             node = self._supervisor.node(node_id)

@@ -58,7 +58,8 @@ class JavaCommands:
 
         :param config: worker configs, using Kafka's config names.
         :param program: the process name. Defaults to ``connect-1``, ``connect-2`` and so on.
-        :param port: the REST port on loopback. 0 picks a free port. With None, ports start at 8083 if the brokers have fixed ports.
+        :param port: the port for the REST API, which listens on the loopback interface. Pass 0 to pick a free port. By default, ports are
+            assigned starting from 8083 if the brokers have fixed ports.
         :param plugins: a directory with a subdirectory or jar for each plugin. Overrides the user's plugin directory.
         :param kafka_home: an Apache Kafka 4 installation directory to load the jars from.
         :param download: allow missing jars to be downloaded.
@@ -151,7 +152,9 @@ class JavaCommands:
         return self._get_java_supervisor().named(program).log()
 
     def _start_first_worker(self, *, waits: bool) -> None:
-        """Start the Connect worker requested by ``--connect``. The app passes ``waits=False``, because it displays the startup progress."""
+        """Start the Connect worker requested by ``--connect``. The app passes ``waits=False`` and shows the startup progress instead of
+        blocking.
+        """
         java = self._get_java_supervisor()
         worker = java.named(java.add(java.prepare(JavaKind.CONNECT, {}, None, download=False), None, JAVA_TIMEOUT_S))
         if waits:

@@ -48,7 +48,8 @@ class LogCommands:
     ) -> int:
         """Apply the topic's ``cleanup.policy`` now, and return the number of records removed by compaction.
 
-        Only ``min.cleanable.dirty.ratio`` and the brokers' check intervals are ignored. Compaction still skips the active segment, open
-        transactions, uncommitted records, records within ``min.compaction.lag.ms`` and tombstones within ``delete.retention.ms``.
+        This bypasses only ``min.cleanable.dirty.ratio`` and the brokers' check intervals. Compaction still skips the active segment, open
+        transactions and uncommitted records. It also still respects ``min.compaction.lag.ms``, and keeps tombstones for
+        ``delete.retention.ms``.
         """
         return self._logs.clean(topic, partition, node, timeout)

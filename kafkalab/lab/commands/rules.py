@@ -93,7 +93,7 @@ class RuleCommands:
         seed: int | None = None,
         replaces: int | None = None,
     ) -> AddedRule:
-        """Inject one fault into requests that match all given conditions. If several rules apply, the first one wins.
+        """Add a rule that injects a fault into requests that match all of the given conditions. If several rules apply, the first one wins.
 
         :param api: an API name, such as ``Produce``. None matches every API that supports the effect and the conditions.
         :param app: an application name, such as ``billing.py``.
@@ -106,10 +106,10 @@ class RuleCommands:
         :param corrupt: flip a bit in a fetched batch. The log is not changed.
         :param hold: hold the request until :meth:`release` or :meth:`fail_held` is called.
         :param expire: remove the member from its group when it sends a heartbeat.
-        :param fence: give the transactional id to another producer just before a transaction ends.
-        :param after_work: handle the request first, and then fail, delay or close.
+        :param fence: fence the producer just before its transaction ends, by giving its transactional id to another producer.
+        :param after_work: process the request first, and only then return the error, delay the response or close the connection.
         :param after: skip this many matching requests first.
-        :param times: the maximum number of hits across the cluster. None means no limit.
+        :param times: the maximum number of times the rule is triggered, across all nodes. None means no limit.
         :param seed: the random seed for ``probability``. None picks a random seed.
         :param replaces: the id of a rule to replace. The new rule takes its position.
         :raises RuleRejected: if the rule is invalid. The message suggests the closest valid value.
@@ -157,7 +157,8 @@ class RuleCommands:
     def release(self, request_id: int, edits: Settings | None = None) -> None:
         """Release a held request so that the broker handles it.
 
-        :param edits: new field values, keyed by a path from the request's ``fields``, or by field name if the name is unique.
+        :param edits: new values for fields in the request. Each key is a path listed in the request's ``fields``, or just the field name if
+            that is unambiguous.
         """
         # Imported lazily, so that the UI process can start without loading the Kafka protocol schemas.
         from kafkalab.engine.faults.held_fields import checked_edits
@@ -174,14 +175,14 @@ class RuleCommands:
         menu=FAULTS,
     )
     def fail_held(self, request_id: int, error: str) -> None:
-        """Fail a held request with an error for the partitions that its rule matched."""
+        """Fail a request that a rule is holding. The error is returned for the partitions that matched the rule."""
         held = self._held_or_raise(request_id)
         with refusing():
             self._release_held(held, Release(held.id, {}, checked_error(api_named(held.api), error)))
 
     @query()
     def rules(self) -> list[RuleState]:
-        """Return all rules with their match and hit counts, in evaluation order."""
+        """Return all rules in evaluation order, along with how often each rule has matched and how often it was triggered."""
         return list(self._rules.states)
 
     @query()

@@ -21,9 +21,7 @@ class RegistryControl(Protocol):
 
 
 class SchemaRegistryCommands:
-    """Commands for the schema registry. If the cluster has a data directory, whether the registry is enabled is remembered across
-    restarts.
-    """
+    """Commands for the schema registry. If the cluster has a data directory, the registry stays enabled or disabled across restarts."""
 
     def _own_registry(self) -> RegistryControl:
         raise NotImplementedError

@@ -48,7 +48,7 @@ class WireCommands:
 
     @command("Delete records", tip="Permanently deletes the records before an offset.", menu=TOPIC)
     def delete_records(self, before: Settings, *, timeout: float = TIMEOUT_S) -> None:
-        """Delete the records before these offsets: ``{"orders-0": 500}``."""
+        """Delete the records before the given offset in each partition, for example ``{"orders-0": 500}``."""
         from kafkalab.client.topics import delete_records
 
         with self._admin.session(translatable("Deleting records"), timeout) as client:
@@ -72,7 +72,8 @@ class WireCommands:
 
     @command("Move replicas", tip="Reassigns multiple partitions. The throttle is removed when the reassignment completes.", menu=TOPIC)
     def move_replicas(self, plan: Settings, *, throttle: int | None = None, background: bool = False, timeout: float = TIMEOUT_S) -> None:
-        """Reassign partitions to the given brokers, with the preferred leader first: ``{"orders-0": [3, 1]}``.
+        """Reassign partitions to the given brokers, for example ``{"orders-0": [3, 1]}``. The first broker in each list is the preferred
+        leader.
 
         :param throttle: the rate limit for each broker, in bytes per second.
         :param background: return as soon as the reassignment has started.
@@ -103,7 +104,7 @@ class WireCommands:
 
     @command("Cancel reassignments", tip="Cancels ongoing reassignments. The partitions keep their original replicas.", menu=TOPIC)
     def cancel_moves(self, topic: str | None = None, *, timeout: float = TIMEOUT_S) -> None:
-        """Cancel the reassignments of one topic or all topics, and remove their throttles."""
+        """Cancel ongoing reassignments for one topic or for all topics, and remove their throttles."""
         with self._admin.session(translatable("Canceling reassignments"), timeout) as client:
             self._admin.moves.cancel(client, topic)
 
@@ -184,7 +185,7 @@ class WireCommands:
 
     @command("Abort transaction {transactional_id}", title="Abort transaction", tip="Aborts the open transaction and fences its producer.")
     def abort_transaction(self, transactional_id: str, *, timeout: float = TIMEOUT_S) -> None:
-        """Abort the open transaction of a transactional id, and fence its producer."""
+        """Abort the open transaction for a transactional id, and fence the producer."""
         from kafkalab.client.transactions import abort_transaction
 
         with self._admin.session(translatable("Aborting transaction {name!r}").format(name=transactional_id), timeout) as client:

@@ -56,10 +56,10 @@ def has_listeners(config: Mapping[str, str]) -> bool:
 def with_derived_listeners(config: Mapping[str, str], *, host: str | None, advertised_host: str | None) -> dict[str, str]:
     """Return the config with a listener added for each advertised listener. ``host`` and ``advertised_host`` are applied to the result.
 
-    KafkaLab assigns the inter-node listeners itself, so the container's configs for those listeners are dropped.
+    KafkaLab sets up its own listeners for traffic between nodes, so the container's configs for those listeners are dropped.
 
     :raises ConfigError: if a listener is malformed.
-    :raises HostError: if an option is not a valid host.
+    :raises HostError: if ``host`` or ``advertised_host`` is invalid.
     """
     config = {key: _HOST_BY_COMMAND.sub("", value) if key in (LISTENERS, ADVERTISED) else value for key, value in config.items()}
     of_controllers = tuple(map(listener_prefix, controller_names(config)))

@@ -1,8 +1,8 @@
 """Parses the file passed to ``--env-file``. This can be a ``.env`` file, or lines copied from the ``environment:`` section of a Compose
 file.
 
-python-dotenv is used only for the quotes, escapes and comments within each statement. It is unsuitable for parsing the whole file, because
-it does not report errors or line numbers. It also supports only part of Compose's variable expansion syntax.
+python-dotenv is used only to handle the quotes, escapes and comments within each statement. It is unsuitable for parsing the whole file,
+because it does not report errors or line numbers. It also supports only part of Compose's variable expansion syntax.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ def read_variables(path: Path, environment: Mapping[str, str]) -> list[Property]
 def parse_variables(
     text: str, path: Path, environment: Mapping[str, str], expand: Callable[[str, Mapping[str, str], str], str]
 ) -> list[Property]:
-    """Return the variables in the text of an env file.
+    """Parse the contents of an env file, and return its variables.
 
     :param expand: expands the references in a value. It receives the value, the known variables and the value's location.
     :raises ConfigError: if a line cannot be parsed.

@@ -1,4 +1,4 @@
-"""Translates a Kafka container's environment variables into the config of a local cluster.
+"""Translates a Kafka container's environment variables into configs for a local cluster.
 
 The Apache and Confluent images use names like ``KAFKA_NUM_PARTITIONS``, Bitnami's uses ``KAFKA_CFG_NUM_PARTITIONS``, and wurstmeister's
 adds ``KAFKA_CREATE_TOPICS``. Hosts and paths in the values refer to the container, not to this machine.
@@ -56,14 +56,16 @@ values into a properties file. YAML may already have folded the line break into 
 """
 _STORE_FILE: Final = re.compile(r"KAFKA_SSL_(KEYSTORE|TRUSTSTORE)_FILENAME")
 _SECRETS: Final = "/etc/kafka/secrets"
-"""The secrets directory of the Apache and Confluent images."""
+"""The directory in which the Apache and Confluent images look for secrets."""
 
 Source = tuple[Path | str, Sequence[Property]]
 """A list of variables, paired with their origin (such as a file) for use in messages."""
 
 
 class Container(NamedTuple):
-    """The parsed container variables. ``settings`` still contains the container's listeners."""
+    """The result of parsing a container's environment variables. At this stage, ``settings`` still includes the container's listener
+    configs.
+    """
 
     settings: dict[str, str]
     cluster_id: str | None
@@ -83,7 +85,7 @@ def read_container(
 ) -> Container:
     """Read container variables from env files. Later files take precedence.
 
-    :param replaced: the configs set on the command line. Their values in the files are ignored.
+    :param replaced: the configs set on the command line. These override the values in the files.
     :raises ConfigError: if a file cannot be read or a value is invalid.
     """
     sources = [(path, read_variables(path, environment)) for path in paths]
@@ -95,7 +97,9 @@ def read_container(
 
 
 def _warn_ignored_nodes(sources: Sequence[Source], on_zookeeper: bool) -> None:
-    """Warn if the files describe ZooKeeper or several brokers, because env files only set configs that all brokers share."""
+    """Warn if the env files describe a ZooKeeper setup or several brokers. Neither has any effect, because env files can only set configs
+    that all brokers share.
+    """
     node_ids: dict[str, None] = {}
     for path, found in sources:
         settings = [(setting_name(key), value.strip()) for key, value, _ in found if key.startswith("KAFKA_") and value.strip()]
@@ -119,7 +123,7 @@ def translate(
 ) -> Container:
     """Translate container variables, and log the variables that are ignored. Later sources take precedence.
 
-    :param replaced: the configs set on the command line. Their values in the sources are ignored.
+    :param replaced: the configs set on the command line. These override the values in ``sources``.
     :raises ConfigError: if a value is invalid.
     """
     settings: dict[str, str] = {}
@@ -140,7 +144,7 @@ def translate(
 def complete_settings(variables: Mapping[str, str], settings: Mapping[str, str], on_zookeeper: bool) -> dict[str, str]:
     """Add the configs that Kafka container images derive from other variables, and select the correct authorizer for the metadata mode.
 
-    :raises ConfigError: if the user and password variables do not match.
+    :raises ConfigError: if the number of users does not match the number of passwords.
     """
     result = {**_old_listener(variables, settings), **_users(variables, settings), **settings}
     if result.get(AUTHORIZER) in _ZOOKEEPER_AUTHORIZERS:
@@ -202,7 +206,7 @@ def first_value(variables: Mapping[str, str], names: Sequence[str]) -> str | Non
 
 
 def _old_listener(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[str, str]:
-    """Convert the legacy host and port variables that predate ``listeners``."""
+    """Convert the legacy host and port variables, which predate ``listeners``, to listener configs."""
     host, port = first_value(variables, _OLD_HOSTS), first_value(variables, _OLD_PORTS)
     if (host is None and port is None) or LISTENERS in settings:
         return {}

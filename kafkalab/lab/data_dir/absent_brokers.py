@@ -21,7 +21,7 @@ class AbsentBrokers:
     only_there: int = 0
     """The number of partitions whose replicas are all on brokers that will not be started."""
     without_leader: int = 0
-    """The number of partitions that have replicas on started brokers but will still have no leader. Those replicas cannot be elected
+    """The number of partitions that will have no leader even though some of their replicas will be online. Those replicas cannot be elected
     because they may be missing records.
     """
 

@@ -39,8 +39,8 @@ def keeping_records(config: Mapping[str, str]) -> dict[str, str]:
     """Return configs that disable retention limits for a log directory written by Apache Kafka. Limits that are set in ``config`` are not
     overridden.
 
-    The original retention settings are unknown, because ``server.properties`` is not in the log directory. With Kafka's defaults, all
-    records and offsets older than a week would be deleted a minute after startup.
+    The original retention settings are unknown, because ``server.properties`` is not in the log directory. If Kafka's defaults were used,
+    all records and offsets older than a week would be deleted a minute after startup.
     """
     kept = {name: value for name, value, instead in _UNLIMITED_RETENTION if not config.keys() & set(instead)}
     return {**kept, **config}
@@ -79,7 +79,7 @@ def log_kafka_node(data_dir: Path, found: ClusterPlan | None) -> None:
 
 
 def _identity(data_dir: Path) -> Mapping[str, str]:
-    """Read ``meta.properties``, in any format version."""
+    """Read ``meta.properties``. All versions of the file format are supported."""
     path = data_dir / META_PROPERTIES_FILE
     try:
         found = {entry.key: entry.value for entry in read_properties(path)}
@@ -95,7 +95,7 @@ def _identity(data_dir: Path) -> Mapping[str, str]:
 
 
 def _check_single_node(data_dir: Path, node_id: int, directory_id: str | None) -> str | None:
-    """Check that the node is a broker, is the only voter, and has no other log directory. Return the node's rack.
+    """Check that the node is both a broker and the only quorum voter, and that it has a single log directory. Return the node's rack.
 
     :raises HostError: if any of these checks fails.
     """
@@ -129,7 +129,7 @@ def _check_single_node(data_dir: Path, node_id: int, directory_id: str | None) -
 
 
 def _partitions(data_dir: Path) -> list[Path]:
-    """The partition directories, with internal topics last."""
+    """Return the partition directories, sorted so that internal topics come last."""
     try:
         found = [(tp.topic.startswith("__"), reader.directory) for tp, reader in LogDirReader(data_dir).partitions().items()]
     except OSError:

@@ -1,4 +1,6 @@
-"""Saves the schema registry's enabled state to the cluster's data directory. The schemas themselves are stored in a topic."""
+"""Uses a file in the cluster's data directory to remember whether the schema registry is enabled. The schemas themselves are stored in a
+topic.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +41,7 @@ def read_registry_state(folder: Path) -> RegistryState | None:
 def write_registry_state(folder: Path, state: RegistryState) -> None:
     """Save the state if it has changed.
 
-    :raises OSError: if the file cannot be written, or if it exists in an unknown format.
+    :raises OSError: if the file cannot be written, or if the existing file has an unknown format.
     """
     path, saved = folder / FILE_NAME, read_registry_state(folder)
     if state == (saved or RegistryState()):

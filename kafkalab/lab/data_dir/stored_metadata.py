@@ -94,7 +94,9 @@ def _load_snapshot(found: StoredMetadata, path: Path, snapshot: SnapshotId) -> N
 
 
 def _values_of(found: StoredMetadata, batch: StoredBatch) -> Iterator[bytes]:
-    """Yield the encoded metadata records in a batch. If the batch has a voters control record, store the voter ids in ``found``."""
+    """Yield the encoded metadata records in a batch. If the batch contains a control record that lists the voters, store their ids in
+    ``found``.
+    """
     for record in batch.records():
         if batch.header.is_control:
             if decode_key(record.key) is ControlType.KRAFT_VOTERS:

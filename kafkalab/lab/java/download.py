@@ -111,14 +111,14 @@ def _chunks(
             source = translatable("{host} through the proxy {proxy}").format(host=source, proxy=proxy.address)
         with retry_while_busy(lambda: opener.open(url, timeout=SILENCE_MAX_S), BUSY_WAIT_MAX_S, sleep) as response:
             left = jar.size_bytes
-            # The response is not an HTTP response if the mirror is a file: URL.
+            # If the mirror is a file: URL, urllib does not return an HTTPResponse.
             is_http = isinstance(response, http.client.HTTPResponse)
             for chunk in body_chunks(response) if is_http else [response.read(left + 1)]:
                 yield chunk
                 left -= len(chunk)
                 if left < 0:
                     return
-            # If the response declares no length, detect truncation by comparing its size with the expected jar size. Skip this check for
+            # If the response has no Content-Length, detect truncation by comparing its size with the expected jar size. Skip this check for
             # HTML responses, which are probably a proxy's login page.
             has_length = "Content-Length" in response.headers or "Transfer-Encoding" in response.headers
             if left and not has_length and response.headers.get_content_type() != "text/html":

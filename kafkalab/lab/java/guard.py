@@ -1,6 +1,6 @@
 """Installs ``RestGuard``, a Connect extension that restricts access to a worker's REST API (``resources/java/RestGuard.java``).
 
-The checks run inside the worker, because clients could bypass a proxy by connecting to the worker's own port.
+The checks run inside the worker rather than in a proxy, because clients could bypass a proxy by connecting directly to the worker's port.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Reads the mirror, its credentials and the proxies from the user's Maven settings."""
+"""Reads the mirror URL, mirror credentials and proxies from the user's Maven settings."""
 
 from __future__ import annotations
 
@@ -91,8 +91,8 @@ def maven_repository() -> MavenRepository:
 def _parse(data: bytes) -> ElementTree.Element:
     """Parse Maven's ``settings.xml``.
 
-    Unicode encodings take precedence over the encoding in the XML declaration, because PowerShell saves files as UTF-16 without updating
-    the declaration.
+    Try to decode the file as Unicode before trusting the encoding in its XML declaration, because PowerShell saves files as UTF-16 without
+    updating the declaration.
     """
     try:
         return ElementTree.fromstring(decode_text(data).lstrip())

@@ -27,13 +27,13 @@ TIMEOUT_S: Final = 30.0
 ANSWER_BYTES_MAX: Final = 16 << 20
 RETRY_PAUSE_S: Final = 0.25
 _FORWARDING_FAILED: Final = ("IO Error trying to forward REST request", "Error trying to forward REST request")
-"""The error message prefixes that mean a Connect worker could not reach its group's leader. Connect returns a generic status 500 in this
-case.
+"""Prefixes of the error messages that a Connect worker returns when it cannot reach the group leader. The HTTP status does not identify
+this error, because it is a generic 500.
 """
 
 
 class WorkerError(ClientError):
-    """A worker returned no usable response."""
+    """Raised if a Connect worker does not return a usable response."""
 
 
 class WorkerAbsent(WorkerError):

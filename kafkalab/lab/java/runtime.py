@@ -103,7 +103,7 @@ def _version_of(path: str) -> int | None:
             said = output.read()
     except (OSError, subprocess.TimeoutExpired):
         return None
-    # Java 8 reports its version as 1.8. There may be no match on macOS, where "java" can be a stub that only prints a "not installed"
-    # message.
+    # Java 8 reports its version as 1.8. On macOS, the output may contain no version at all, because "java" can be a stub that only prints a
+    # "not installed" message.
     match = re.search(rb'version "(?:1\.)?(\d+)', said)
     return int(match[1]) if match and not status else None

@@ -52,7 +52,7 @@ class SupervisedProgram:
         self._changed = threading.Condition()
 
     def log(self) -> list[str]:
-        """The most recent lines of the process's output, across restarts."""
+        """The most recent lines of the process's output, including output from before a restart."""
         with self._changed:
             return list(self._log)
 

@@ -53,7 +53,7 @@ class JavaSurroundings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JavaRecipe:
-    """The launch parameters of a Java process, reused on every start."""
+    """The parameters for launching a Java process. They are reused every time the process is restarted."""
 
     kind: JavaKind
     java: JavaRuntime

@@ -15,7 +15,7 @@ _log = logging.getLogger(logger_name(__name__))
 
 
 class DiskControl:
-    """Stores each node's disk faults across restarts and passes them to the node."""
+    """Sends disk faults to nodes, and remembers the faults across node restarts."""
 
     def __init__(self, supervisor: NodeSupervisor) -> None:
         self._supervisor = supervisor

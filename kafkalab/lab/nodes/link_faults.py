@@ -41,7 +41,7 @@ class LinkControl:
         self._apply = apply
         self._cause = cause
         self._faults: dict[tuple[int, int], LinkFault] = {}
-        # Serializes link fault commands, so that an earlier command cannot overwrite a later command's faults on a node.
+        # Serializes network fault commands. Otherwise, their updates could reach a node out of order and leave it with stale faults.
         self._commands = threading.Lock()
 
     def of(self, node_id: int) -> tuple[LinkFault, ...]:
@@ -86,7 +86,7 @@ class LinkControl:
         self._change(self._pairs(a, b), both_ways=not one_way, bytes_per_second=float(bytes_per_second))
 
     def heal(self, a: Party | None, b: Party | None) -> None:
-        """Clear the faults between two endpoints, on all links of one endpoint, or on all links."""
+        """Clear the network faults between two endpoints, on all links to and from one endpoint, or across the whole cluster."""
         parties = [frozenset(self._ends(party)) for party in (a, b) if party is not None]
         with self._commands:
             healed = [direction for direction in self._faults if _connects(direction, parties)]
@@ -174,7 +174,7 @@ def _connects(direction: tuple[int, int], parties: Sequence[Collection[int]]) ->
 
 
 def links_level(faults: Iterable[LinkFault]) -> LinksLevel | None:
-    """Build the gauge for the given link faults, or return None if there are no faults."""
+    """Build the telemetry gauge that describes the given network faults, or return None if there are no faults."""
     links = tuple(
         LinkState(fault.source, fault.target, fault.is_cut, fault.delay_ms, fault.jitter_ms, fault.loss, fault.bytes_per_second)
         for fault in faults

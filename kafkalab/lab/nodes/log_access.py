@@ -29,7 +29,7 @@ WaitForLevels = Callable[[Callable[[Mapping[LevelKey, Level]], bool], float], bo
 
 ANSWER_WAIT_S: Final = 15.0
 CATCH_UP_WAIT_S: Final = 2.0
-"""How long to wait for ISR followers to catch up, so that all replicas roll and clean at the same offset."""
+"""How long to wait for in-sync followers to catch up, so that all replicas are at the same offset when their logs are rolled or cleaned."""
 CLEANING_POLL_S: Final = 0.02
 
 

@@ -27,15 +27,15 @@ TERMINATED_STOP_TIMEOUT_S: Final = 30.0
 TELEMETRY_INTERVAL_S: Final = 0.005
 SWITCH_INTERVAL_S: Final = 0.0005
 ENDING_CALLS: Final = frozenset({"stop", "power_loss"})
-"""The RPC calls that run in a separate thread instead of sequentially.
+"""The RPC calls that each get their own thread. All other calls are handled one at a time.
 
 These calls are slow. Running them in separate threads also lets a simulated power loss interrupt a shutdown that is in progress.
 """
 
 
 class _RemoteRuleSelector:
-    """Asks the cluster host which fault rule should fire for a request. The host decides because it counts each rule's matches across all
-    nodes.
+    """Asks the cluster host which fault rule should fire for a request. A node cannot decide this locally, because only the host knows how
+    often each rule has matched across all nodes.
     """
 
     def __init__(self, link: ParentLink) -> None:
@@ -53,7 +53,7 @@ class _RemoteRuleSelector:
 
 
 def main() -> int:
-    """Run one node until it is stopped, it exits, or the parent process dies."""
+    """Run one node until the node is stopped, the node exits on its own, or the parent process dies."""
     with parent_link() as link:
         start = link.take()
         return _run(link, start, *start.args) if isinstance(start, RemoteCall) else 0
@@ -90,7 +90,7 @@ def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
     if message is LinkEnd.TERMINATED:
         runner.stop(TERMINATED_STOP_TIMEOUT_S)
     elif message is LinkEnd.PARENT_GONE:
-        # All nodes are shutting down, so none is left to take over leadership.
+        # Skip the leadership transfer, because all other nodes are shutting down too.
         runner.stop(ORPHAN_STOP_TIMEOUT_S, hands_over=False)
     relay.close()
     link.send("exit", (runner.failure, int(signal.SIGTERM) if message is LinkEnd.TERMINATED else None))

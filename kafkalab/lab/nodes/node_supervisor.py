@@ -1,7 +1,7 @@
 """Starts, pauses, stops and kills a cluster's nodes. Nodes keep their addresses and directories across restarts.
 
-This module reports only life cycle events, such as a node being started, paused, stopped or killed, or exiting on its own. The effects of
-these events on the cluster are reported by the nodes.
+This module reports only life cycle events, such as a node being started, paused, stopped or killed, or exiting on its own. The nodes
+themselves report how these events affect the cluster.
 """
 
 from __future__ import annotations
@@ -46,9 +46,9 @@ START_TIMEOUT_S: Final = 60.0
 QUICK_STOP_TIMEOUT_S: Final = 5.0
 """The shutdown timeout when no quorum is available. It is short because leadership cannot be transferred without a quorum."""
 _CAN_LISTEN_ON_RESERVED_PORT: Final = sys.platform == "linux"
-"""Whether a node can listen on a port while the host's placeholder socket is still bound to that port.
+"""Whether a node can listen on a port while the socket that the cluster host uses to reserve the port is still open.
 
-Only Linux allows this. On other systems, the placeholder must be closed first, so another process could take the port before the node does.
+Only Linux allows this. On other systems, the host must release the port first, so another process could take it before the node does.
 """
 
 
@@ -105,7 +105,7 @@ class _NodeSink:
 
 
 class SupervisedNode:
-    """The host's state for one node. Guarded by :attr:`NodeSupervisor.changed`."""
+    """The state that the cluster host tracks for one node. Guarded by :attr:`NodeSupervisor.changed`."""
 
     def __init__(self, node_plan: NodePlan, spec: NodeSpec) -> None:
         self.plan = node_plan
@@ -125,7 +125,8 @@ class SupervisedNode:
 class NodeSupervisor:
     """Supervises all nodes of a cluster. Thread-safe.
 
-    :param closing: set when the host is closing; after that, no node is started and no port is reserved.
+    :param closing: an event that is set when the cluster host is shutting down. Once it is set, no more nodes are started and no more ports
+        are reserved.
     """
 
     def __init__(
@@ -138,7 +139,7 @@ class NodeSupervisor:
         closing: threading.Event,
     ) -> None:
         self.changed: Final = threading.Condition()
-        """Guards the nodes, and is notified when a node's state changes."""
+        """The condition variable that guards the nodes. It is notified whenever a node's state changes."""
         self.nodes: Final[dict[int, SupervisedNode]] = {}
         """All supervised nodes, keyed by node id, in the order in which they were added."""
         self._hub = hub
@@ -201,7 +202,7 @@ class NodeSupervisor:
             return self.changed.wait_for(lambda: all(node.state in DOWN for node in self.nodes.values()), timeout)
 
     def facts(self) -> list[NodeFacts]:
-        """A snapshot of the host's state for each node."""
+        """Return a snapshot of each node's state, as tracked by the cluster host."""
         with self.changed:
             return [
                 NodeFacts(
@@ -300,7 +301,7 @@ class NodeSupervisor:
     # --- stops and kills -------------------------------------------------------------------------------
 
     def end(self, node_id: int, end: Callable[[Runner], None], cause: str) -> None:
-        """Terminate a node using the ``end`` callback.
+        """Terminate a node by calling ``end`` with the node's runner.
 
         :raises HostError: if the node does not exist or is already down.
         """
@@ -394,7 +395,7 @@ class NodeSupervisor:
         orderly_s = STOP_TIMEOUT_S if self._has_majority() else QUICK_STOP_TIMEOUT_S
         yield only_brokers, orderly_s, True
         if any(node.plan.roles == {BROKER} for node in active):
-            # In ZooKeeper mode, the controller is the last broker to stop.
+            # In ZooKeeper mode, the broker that acts as the controller is stopped after all other brokers.
             yield active, QUICK_STOP_TIMEOUT_S, False
             yield others, QUICK_STOP_TIMEOUT_S, False
         elif any(BROKER in node.plan.roles for node in (*active, *others)):

@@ -52,7 +52,7 @@ class ProcessRunner:
         self.on_exit: Callable[[str | None], None] | None = None
         self.referee: Referee | None = None
         self.exit_signal: int | None = None
-        """The signal that terminated the process, if the signal came from somewhere other than this runner."""
+        """The signal that terminated the process, unless this runner sent the signal."""
         self.failure: str | None = None
         self._sink = sink
         self._child: ChildProcess | None = None
@@ -107,7 +107,7 @@ class ProcessRunner:
     def kill(self) -> None:
         """Send SIGKILL and wait for the process to exit.
 
-        The node is paused first, so that it can report all of its activity to the host before it dies.
+        The node is paused first, so that all of its telemetry reaches the cluster host before the process dies.
         """
         self._is_end_ordered = True
         if self._child is not None and not self._gone.is_set():

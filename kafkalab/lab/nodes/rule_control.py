@@ -22,7 +22,7 @@ from kafkalab.lab.errors import HostError, RuleRejected
 
 WAIT_TIMEOUT_S: Final = 30.0
 WAIT_TIMEOUT_S_MAX: Final = 1e6
-"""The longest supported wait. It must not exceed ``threading.TIMEOUT_MAX`` on Windows."""
+"""The maximum supported timeout. It must not exceed the value that ``threading.TIMEOUT_MAX`` has on Windows."""
 SEED_MAX: Final = 9_999
 
 
@@ -51,7 +51,7 @@ def too_few_hits(state: RuleState, wanted: int, timeout: float) -> HostError:
 
 
 def held_in(levels: Mapping[LevelKey, Level]) -> list[HeldRequest]:
-    """Return the requests that fault rules are currently holding according to telemetry, oldest first."""
+    """Return the requests that telemetry reports as currently held by fault rules, oldest first."""
     return sorted(LevelView(levels).of(HeldKey).values(), key=lambda held: held.id)
 
 
@@ -69,11 +69,11 @@ class RuleControl:
         self._book = RuleBook()
         self._handles: dict[int, AddedRule] = {}
         self._counted = threading.Condition()
-        """Guards the rules and their counts, and is notified when they change.
+        """The condition variable that guards the fault rules and their counters. It is notified whenever they change.
 
         Nodes also acquire this lock, so never hold it while waiting for a node.
         """
-        # Serializes rule commands, so that an earlier command cannot overwrite a later command's rules on a node.
+        # Serializes fault rule commands. Otherwise, their updates could reach a node out of order and leave it with stale rules.
         self._commands = threading.Lock()
 
     @property
@@ -140,7 +140,7 @@ class RuleControl:
         answer(verdict)
 
     def wait_for(self, settled: Callable[[], bool], timeout: float) -> bool:
-        """Wait until the fault rules' match and hit counts meet a condition. Return False on timeout."""
+        """Wait until the fault rules' counters satisfy a condition. Return False on timeout."""
         with self._counted:
             return self._counted.wait_for(settled, timeout)
 
@@ -185,7 +185,7 @@ class AddedRule:
     def __init__(self, control: RuleControl, state: RuleState) -> None:
         self._control = control
         self.state = state
-        """The rule's definition, with its current match and hit counts."""
+        """The rule's definition, along with how often it has matched and how often it has fired."""
 
     @property
     def id(self) -> int:

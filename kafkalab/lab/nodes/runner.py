@@ -57,7 +57,7 @@ class Runner(Protocol):
         """Kill the node immediately: nothing is flushed, no other node is notified, and sockets are reset."""
 
     def power_loss(self, torn_tail_bytes: int = 0) -> None:
-        """Simulate a power loss: each file keeps only ``torn_tail_bytes`` of its unsynced data."""
+        """Simulate a power loss. Unsynced data is discarded, except for ``torn_tail_bytes`` bytes in each file."""
 
     def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
         """Replace the node's disk faults. Blocks until the change takes effect, unless the node is paused."""

@@ -1,7 +1,7 @@
-"""Detects CPU starvation of the process that runs the nodes.
+"""Detects when the process that runs the nodes is starved of CPU.
 
 A monitoring thread sleeps briefly and measures how late it wakes up. Like the nodes, this thread needs both a CPU and the GIL, so it sees
-the same delays. Those delays include time spent waiting for the GIL while the thread that holds it is descheduled.
+the same delays. This includes delays that occur when the operating system preempts the thread that holds the GIL.
 
 Busy nodes also delay the monitoring thread, but that does not count as starvation. The two cases can be told apart because busy nodes
 consume CPU time during the delay.
@@ -24,12 +24,12 @@ RECENT_MS: Final = 3_000.0
 LOST_MAX_MS: Final = 1_000.0
 """The nodes are considered starved of CPU if the scheduling delays within ``RECENT_MS`` add up to this value.
 
-The delays are summed because an election vote can be delayed several times in transit, and must arrive within one second in total.
+The total matters because a vote in a leader election must arrive within one second, and can be delayed several times along the way.
 """
 CALM_MS: Final = 10_000.0
-"""CPU starvation is considered over once it has not been detected for this long.
+"""How long the process must run without CPU starvation before it is considered to have recovered.
 
-The period is longer than the broker session timeout, because the last scheduling delay can still cause a session to expire.
+This is longer than the broker session timeout, because a scheduling delay can cause a session to expire some time later.
 """
 
 
@@ -44,7 +44,7 @@ class StarvationDetector:
         self._longest_ms = 0.0
 
     def woke(self, now_ms: float, *, late_ms: float, worked_ms: float) -> None:
-        """Record a late wake-up.
+        """Record how late the monitoring thread woke up.
 
         :param now_ms: the monotonic time.
         :param worked_ms: the CPU time that the process has used since the previous wake-up.

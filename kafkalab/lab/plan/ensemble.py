@@ -42,7 +42,7 @@ class EnsembleOptions:
     port: int = 0
     """The client port of the first server. The other servers use consecutive ports.
 
-    With 0, servers reuse their previous ports or pick free ports.
+    If the port is 0, the servers reuse their previous ports or pick free ones.
     """
     host: str = LOCALHOST
 

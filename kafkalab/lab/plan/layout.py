@@ -3,8 +3,8 @@
 Brokers have ids 1 to N, and controllers have ids 101 to 100 + N. In combined mode, nodes 1 to N have both roles. In ZooKeeper mode, the
 ZooKeeper servers have ids 201 to 200 + N, and there are no controllers until a migration adds them.
 
-The port option sets the port of broker 1, and the other brokers use consecutive ports. If the option is not set, each node picks a free
-port and keeps it across restarts. A list of :class:`NodeOptions` replaces these rules with individual ids and ports.
+The port option sets the port for broker 1, and the other brokers use consecutive ports. If the option is not set, each node picks a free
+port and keeps it across restarts. To choose each node's id and ports individually, pass a list of :class:`NodeOptions`.
 """
 
 from __future__ import annotations
@@ -57,13 +57,13 @@ controller ids.
 """
 LOG_DIRS_MAX: Final = 16
 OWN_LISTENER_ABOVE: Final = 10_000
-"""The port offset of the extra listener that a broker opens for local clients. That listener uses the broker's main port plus this offset,
-if the resulting port is available.
-"""
+"""A broker's extra listener for local clients uses the broker's main port plus this offset, if that port is available."""
 
 THIS_DIRECTORY: Final = "."
 _CLUSTER_ID: Final = re.compile(r"[\w.+/=-]{1,255}", re.ASCII)
-"""The allowed cluster ids. Kafka 4 accepts any string, but KafkaLab allows only characters that need no escaping in ``meta.properties``."""
+"""Matches a valid cluster id. Kafka 4 accepts any string, but KafkaLab allows only characters that need no escaping in
+``meta.properties``.
+"""
 
 BROKER: Final = "broker"
 CONTROLLER: Final = "controller"
@@ -86,7 +86,9 @@ class NodePlan:
     has_left: bool = False
     """Whether the node was removed from the cluster. A removed node is never started again, and its id is not reused."""
     is_folder_itself: bool = False
-    """True for a node created by Apache Kafka, which uses the cluster's data directory itself as its log directory."""
+    """Whether the node uses the cluster's data directory directly as its log directory. This is the case for a node that was created by
+    Apache Kafka.
+    """
     rack: str | None = None
     """The broker's rack, if any."""
     mode: MetadataMode = MetadataMode.KRAFT
@@ -212,7 +214,7 @@ class ClusterPlan:
 
     @property
     def peers(self) -> dict[int, Address]:
-        """The local addresses of the brokers whose inter-broker listener advertises an external address.
+        """Local addresses for reaching brokers that advertise an external address on their inter-broker listener.
 
         A broker is omitted if its advertised port differs from its listening port, because its traffic is meant to go through a proxy.
         """
@@ -426,7 +428,7 @@ def plan(
 
 
 def _broker_index(node_id: int, nodes: Iterable[NodePlan]) -> int:
-    """Return the zero-based index of an added broker, which determines its preferred port and its rack."""
+    """Return the zero-based index for a newly added broker. The index determines the broker's preferred port and its rack."""
     return node_id - min((node.node_id for node in nodes if BROKER in node.roles), default=1)
 
 
@@ -456,7 +458,7 @@ class _Ports:
 def _check_broker_ports(listeners: ListenerPlans, places: Mapping[int, Mapping[str, int]]) -> set[int]:
     """Check that the brokers' configured ports are free, and return those ports.
 
-    :param places: the individual ports of each broker, keyed by the broker's zero-based index.
+    :param places: the ports that were configured individually for each broker, keyed by the broker's zero-based index.
     :raises PortInUse: if another process is using one of the ports.
     """
     taken: set[int] = set()
@@ -523,7 +525,8 @@ def _broker_listeners(
             preferred = base + OWN_LISTENER_ABOVE + above if asked.name == OWN_LISTENER and base else None
             port = ports.take(asked.host, _port_of(old, asked.name), preferred)
         elif is_added:
-            # A broker that is added later has no guaranteed port. If the next consecutive port is busy, use a different port.
+            # A broker that is added after the cluster was created is not guaranteed a specific port. If the next port in the sequence is in
+            # use, pick another one.
             port = ports.take(asked.host, port if ports.is_open(port, _port_of(old, asked.name)) else _port_of(old, asked.name))
         own.append(_with_port(asked, port, above))
     return own
@@ -543,7 +546,8 @@ def _quorum_ports(asked: Endpoint, controllers: Mapping[int, NodePlan | None], p
     """Return the controller ports, keyed by controller id.
 
     Existing controllers keep their ports even if the config changes, because the other voters still connect to those ports. New controllers
-    use consecutive ports starting at the configured port. Broker ports are skipped, because clients expect to reach brokers on them.
+    use consecutive ports starting at the configured port. Broker ports are never assigned to controllers, because clients expect to find
+    brokers there.
     """
     known = {node_id: port for node_id, old in controllers.items() if (port := _port_of(old, CONTROLLER_LISTENER)) is not None}
     if not asked.port:

@@ -1,7 +1,7 @@
 """Plans the listeners of all nodes, based on Kafka's listener configs and the cluster options.
 
-All brokers share one configuration. Broker 1 uses the configured ports, and each following broker adds 1 to the previous broker's ports. A
-larger increment is used if two listeners would otherwise get the same port. Port 0 means any free port.
+All brokers share one configuration. Broker 1 uses the configured ports, and the ports increase by 1 for each subsequent broker. A larger
+increment is used if two listeners would otherwise get the same port. Port 0 means any free port.
 
 Local clients, including built-in clients, must always be able to connect. If no configured listener advertises a loopback address, each
 broker gets an extra listener, :data:`OWN_LISTENER`.
@@ -47,8 +47,8 @@ DEFAULT_PORT: Final = 9092
 OWN_LISTENER: Final = "KAFKALAB"
 OWN_TLS_LISTENER: Final = "KAFKALAB_TLS"
 NEIGHBOURS_MAX: Final = 99
-"""The maximum number of brokers in addition to broker 1. Each broker needs its own port, so this also limits the port range of a
-listener.
+"""The maximum number of brokers, not counting broker 1. Each broker needs its own port, so this also limits how many ports a listener can
+use across the cluster.
 """
 PLAINTEXT: Final = "PLAINTEXT"
 SSL: Final = "SSL"
@@ -59,7 +59,7 @@ _HOST: Final = re.compile(r"[\w.%-]*|[0-9a-fA-F:.]*:[0-9a-fA-F:.%\w-]*")
 
 @dataclass(frozen=True, slots=True)
 class ListenerPlans:
-    """The listeners of a cluster. The ports apply to broker 1 and to the first controller. Port 0 means any free port."""
+    """A cluster's planned listeners, with the port numbers that broker 1 and the first controller use. Port 0 means any free port."""
 
     brokers: tuple[Endpoint, ...]
     """The broker listeners. The first listener's address is shown to users and is used by local clients."""
@@ -132,7 +132,7 @@ def plan_listeners(
         plans = _with_port(plans, port)
     here = next((plan for plan in plans if plan.serves_this_machine), None)
     is_guarded = set(protocols.values()) != {PLAINTEXT} or bool(config.get(AUTHORIZER, "").strip())
-    # Do not add a plaintext listener next to secured listeners, because clients could use it to bypass security.
+    # Do not add a plaintext listener if there are secured listeners, because clients could use it to bypass security.
     if here is None and (secure or all(protocols[plan.name] == PLAINTEXT for plan in plans)):
         here = Endpoint.at(OWN_LISTENER, LOOPBACK, 0)
         plans.append(here)
@@ -216,8 +216,8 @@ def planned(listener: Named, told: Mapping[str, Address] | None) -> Endpoint:
     """
     advertised = (listener.host, listener.port) if told is None else told.get(listener.name)
     if advertised is not None and is_wildcard(advertised[0]):
-        # Advertise this machine's address, because clients cannot connect to a wildcard address. Kafka instead rejects 0.0.0.0, and
-        # replaces an empty host with the machine's host name.
+        # Advertise this machine's address, because clients cannot connect to a wildcard address. This differs from Kafka, which rejects
+        # 0.0.0.0 and replaces an empty host with the machine's host name.
         advertised = network_address() or LOOPBACK, advertised[1]
     return Endpoint(listener.name, listener.host, listener.port, advertised)
 
@@ -361,7 +361,7 @@ def protocol_map(config: Mapping[str, str]) -> dict[str, str]:
 
 
 def refusal(config: Mapping[str, str], key: str, why: str) -> ConfigError:
-    """Build the error for an invalid config, including its value."""
+    """Build the error for an invalid config. The error includes the offending value."""
     return ConfigError(key, config[key], f"{key}={config[key]}: {why}.")
 
 

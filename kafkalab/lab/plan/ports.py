@@ -56,7 +56,8 @@ def is_port_free(host: str, port: int, *, unused: bool = False) -> bool:
 
 
 def busy_address(host: str, port: int, *, unused: bool = False) -> str | None:
-    """Return the address of ``host`` on which the port is in use, or None if the port is free on all of the host's addresses.
+    """Check the port on each address that ``host`` resolves to. Return an address where the port is in use, or None if it is free on all of
+    them.
 
     :raises HostError: if the address is not local, or listening on it is not permitted.
     """
@@ -95,7 +96,7 @@ def _unbound(address: str, *, reuses: bool) -> socket.socket:
     if reuses:
         made.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     if made.family is socket.AF_INET6:
-        # Bind IPv6 only, like the real listeners, which use a separate socket for IPv4.
+        # Make the socket IPv6-only to match the real listeners, which use a separate socket for IPv4.
         made.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)
     return made
 
@@ -108,7 +109,7 @@ def accepts_connections(address: str, port: int) -> bool:
 
 
 def free_ports(host: str, taken: Collection[int], kept: Collection[int], rng: Random) -> Iterator[int]:
-    """Yield unused ports that are not in ``taken`` or ``kept``; ``taken`` may grow during iteration.
+    """Yield unused ports that are not in ``taken`` or ``kept``. The caller may add ports to ``taken`` while iterating.
 
     :raises HostError: when no ports are left.
     """

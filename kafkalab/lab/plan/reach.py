@@ -14,8 +14,8 @@ from kafkalab.lab.plan.own_addresses import network_address
 
 
 def reach_of(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyType({})) -> tuple[ListenerReach, ...]:
-    """Describe how each user-facing listener can be reached. Each entry covers one listener on all brokers. The first entry has the address
-    that local clients use.
+    """Describe how clients can reach each user-facing listener. There is one entry per listener name, covering all brokers. The first entry
+    has the address that local clients use.
     """
     by_name: dict[str, list[Endpoint]] = {}
     for node in cluster.brokers:

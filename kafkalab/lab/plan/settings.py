@@ -31,7 +31,7 @@ _log = logging.getLogger(logger_name(__name__))
 
 REPLICATION_FACTOR_MAX: Final = 3
 UNKNOWN_KEYS_NAMED_MAX: Final = 100
-"""The maximum number of unknown keys in a config file to log by name. Additional keys are only counted."""
+"""The maximum number of unknown config keys to list in the log. If a file has more, only a count of the remaining keys is logged."""
 KEY_SHOWN_MAX: Final = 80
 TYPO_SIMILARITY_MIN: Final = 0.9
 """The similarity threshold at which an unknown key is considered a misspelling of a known key."""
@@ -114,7 +114,7 @@ def read_settings(
 ) -> dict[str, str]:
     """Read the configs specified on the command line, from a ``server.properties`` file and ``KEY=VALUE`` overrides.
 
-    :param owned_keys: keys to skip in the file. Empty for a standalone node.
+    :param owned_keys: keys to ignore in the file because the cluster host sets them. Empty for a standalone node.
     :param zookeeper_keys: the ZooKeeper mode configs to take from the file. They are not validated here.
     :raises ConfigError: if the file cannot be read or an override cannot be parsed. Also raised if the file has an invalid value that is
     not overridden.
@@ -128,7 +128,7 @@ def read_settings(
 def settings_in(
     path: Path, found: Iterable[Property], replaced: Collection[str], owned_keys: Collection[str], zookeeper_keys: Collection[str] = ()
 ) -> dict[str, str]:
-    """Extract the configs that can be applied to all brokers from a config file.
+    """Given a config file, extract the configs that can be applied to all brokers.
 
     Node identity configs, directory configs and unknown keys are skipped and logged. As in Apache Kafka 4, an unknown key in an old file is
     not an error.

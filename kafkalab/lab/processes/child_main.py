@@ -1,6 +1,7 @@
 """The entry point of child processes. It runs the module named by the first argument, like ``python -m``.
 
-The garbage collector is tuned first. With the default thresholds, garbage collection would take a tenth of the engine's import time.
+The garbage collector is tuned first. With the default thresholds, a tenth of the time spent importing the engine would go to garbage
+collection.
 """
 
 from __future__ import annotations

@@ -28,7 +28,7 @@ EXIT_WAIT_S: Final = 10.0
 _CREATION_FLAGS: Final = getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0) | getattr(subprocess, "CREATE_NO_WINDOW", 0)
 """Windows process creation flags.
 
-They keep the child from receiving the parent's Ctrl+C, and from opening a console window if the parent has no console.
+These flags keep the child from receiving the parent's Ctrl+C, and from opening a console window if the parent has no console.
 """
 
 
@@ -189,7 +189,8 @@ def python_environment() -> dict[str, str]:
     """
     environment = dict(os.environ)
     if sys.flags.isolated:
-        # The bundled Python runs in isolated mode (-I). Any PYTHONHOME, PYTHONPATH or user packages are meant for a different interpreter.
+        # The bundled Python runs in isolated mode (-I). Make the subprocess ignore PYTHONHOME, PYTHONPATH and user packages too, because
+        # they are meant for a different interpreter.
         environment = {name: value for name, value in environment.items() if not name.startswith("PYTHON")} | {"PYTHONNOUSERSITE": "1"}
     parts = (str(Path(__file__).parents[3]), environment.get("PYTHONPATH", ""))
     return {**environment, "PYTHONPATH": os.pathsep.join(part for part in parts if part)}

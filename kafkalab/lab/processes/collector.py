@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from typing import Final
 
 THRESHOLDS: Final = (20_000, 20, 100)
-"""The collection threshold of each generation, as for :func:`gc.set_threshold`."""
+"""The garbage collection thresholds to pass to :func:`gc.set_threshold`, one per generation."""
 
 
 def collect_rarely() -> None:
@@ -26,7 +26,9 @@ def collect_rarely() -> None:
 
 @contextmanager
 def collecting_rarely() -> Iterator[None]:
-    """Run the garbage collector less often within the block. No objects are frozen, because the process goes on to do other work."""
+    """Run the garbage collector less often within the ``with`` block. This does not call :func:`gc.freeze`, because the process does other
+    work afterwards.
+    """
     before = gc.get_threshold()
     gc.set_threshold(*THRESHOLDS)
     try:

@@ -1,6 +1,6 @@
-"""Message framing between parent and child processes: a length prefix followed by a pickled kind and value.
+"""Frames the messages between parent and child processes. Each frame is a length prefix followed by the pickled message kind and value.
 
-Unpickling can run arbitrary code. Both ends are KafkaLab processes and the pipes are private, so they trust each other.
+Unpickling can run arbitrary code. That is acceptable here, because both ends are KafkaLab processes and the pipes are private.
 """
 
 from __future__ import annotations

@@ -14,8 +14,8 @@ from contextlib import suppress
 class ProcessTree:
     """A running command and its child processes. The constructor starts the command.
 
-    :param output: the file descriptor for the stdout and stderr of a background command, which runs without stdin. If None, the command
-        inherits this process's streams.
+    :param output: the file descriptor that receives the command's stdout and stderr. If set, the command runs in the background with no
+        stdin. If None, the command inherits this process's streams.
     :param folder: the working directory, if different from the current directory.
     :raises OSError: if the command cannot be started.
     """

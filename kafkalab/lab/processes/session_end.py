@@ -109,7 +109,7 @@ if sys.platform == "win32":
             user32.RegisterClassW(ctypes.byref(window_class))
             user32.CreateWindowExW(0, WINDOW_CLASS, WINDOW_CLASS, 0, 0, 0, 0, 0, None, None, None, None)
             message = wintypes.MSG()
-            # Creates the message queue that close() posts to.
+            # This call makes Windows create the thread's message queue, which close() posts to.
             user32.PeekMessageW(ctypes.byref(message), None, 0, 0, 0)
             self._thread_id = threading.get_native_id()
             self._is_made.set()

@@ -21,7 +21,8 @@ class ApplicationQueries(LedgerAccess):
 
     @query()
     def applications(self, name: str | None = None) -> list[ApplicationSummary]:
-        """Return a summary of each running or exited application, with its findings, in the order in which they first connected.
+        """Return a summary of each client application, including its findings. Applications that have exited are included, and the list is
+        ordered by when each application first connected.
 
         :param name: an application name, such as ``billing.py``.
         :raises HostError: if capture is off.
@@ -42,7 +43,8 @@ class ApplicationQueries(LedgerAccess):
 
     @query(read_only=False)
     def mark_applications_exited(self) -> None:
-        """Treat every disconnected application as exited, even if its process is unknown. Call this after a command under test exits.
+        """Mark every disconnected application as exited, even if its process was never identified. Call this after the command being tested
+        has exited.
 
         The brokers may still be reading the command's last requests, so this waits briefly for its connections to close.
         """

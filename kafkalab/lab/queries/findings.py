@@ -22,12 +22,14 @@ class ClientFindings(CapturedRequests):
     def findings(
         self, client: str | None = None, group: str | None = None, kind: str | None = None, app: str | None = None
     ) -> list[Finding]:
-        """Return current and past client problems: active findings first, with warnings before hints.
+        """Return current and past findings (detected client problems). Active findings are listed first, and warnings come before hints.
 
         :param client: a client id.
-        :param kind: a finding kind, such as ``max-poll-interval``. The result then includes findings that another finding explains.
-        :param app: an application name, such as ``billing.py``. An empty name selects the findings about the cluster.
-        :raises HostError: for an unknown kind (the message suggests the closest match), or if capture is off.
+        :param kind: the kind of finding to return, such as ``max-poll-interval``. If set, the result also includes findings that are
+            normally hidden because they are explained by another finding.
+        :param app: an application name, such as ``billing.py``. Pass an empty string to get findings about the cluster itself.
+        :raises HostError: if request capture is disabled or ``kind`` is unknown. In the latter case, the message suggests the closest
+            match.
         """
         check_types(CaptureRefused, str | None, client=client, group=group, kind=kind, app=app)
         if kind is not None:
@@ -49,7 +51,7 @@ class ClientFindings(CapturedRequests):
 
     @query()
     def requests_of(self, finding: Finding) -> list[Row]:
-        """Return the requests that are evidence for a finding and are still in the capture buffer."""
+        """Return the captured requests that a finding is based on, if they are still in the capture buffer."""
         check_types(CaptureRefused, Finding, finding=finding)
         return [row for row in self.requests(connections=True) if row.id in finding.request_ids]
 

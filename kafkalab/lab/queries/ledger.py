@@ -35,8 +35,8 @@ class LedgerAccess(ClientFindings):
 
     @query()
     def ledger(self, topic: str) -> TopicLedger:
-        """Return a topic's delivery counts so far: how many records were acknowledged, lost, duplicated, reordered or are in doubt, and how
-        many each group has refetched or skipped.
+        """Return a topic's delivery counts so far. These show how many records were acknowledged, lost, duplicated or reordered, and how
+        many are in doubt. They also show how many records each group has refetched or skipped.
 
         :raises HostError: if there is no such topic.
         """

@@ -19,7 +19,8 @@ class LogQueries:
 
     @query()
     def read_records(self, node_id: int, topic: str, partition: int, first_offset: int, end_offset: int) -> Cells:
-        """Read up to 256 offsets from one replica's local log. Also works on followers and above the high watermark.
+        """Read a range of up to 256 offsets from one replica's local log. The replica can be a follower, and the range can extend beyond
+        the high watermark.
 
         :raises HostError: if the broker is not running, has no such replica, or cannot read it.
         """

@@ -23,7 +23,7 @@ CAPTURE_MB_MAX: Final = 4_000
 
 
 class CaptureRefused(HostError, ValueError):
-    """An argument to a request capture method is invalid."""
+    """Raised if an invalid argument is passed to one of the request capture methods."""
 
 
 class CapturedRequests:
@@ -69,8 +69,9 @@ class CapturedRequests:
         :param client: a client id.
         :param app: an application name, such as ``billing.py``.
         :param where: a filter, such as ``error:any latency>100``.
-        :param connections: also return a row each time a connection opens or closes.
-        :raises HostError: for an unknown API or an invalid filter (the message suggests the closest match), or if capture is off.
+        :param connections: also include an entry for each time a connection was opened or closed.
+        :raises HostError: if request capture is disabled, the API is unknown or the filter is invalid. In the last two cases, the message
+            suggests the closest match.
         """
         from kafkalab.analysis.requests.history import RequestHistory
         from kafkalab.analysis.requests.query import InvalidRequestFilter, api_keys_named, parse_filter
@@ -98,10 +99,11 @@ class CapturedRequests:
         )
 
     def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None, *, overwrite: bool = False) -> int:
-        """Write rows (by default all) as JSON Lines (``.jsonl``) or for Wireshark (``.pcapng``), and return the row count.
+        """Export captured requests to a JSON Lines (``.jsonl``) or Wireshark (``.pcapng``) file, and return the number of rows written. By
+        default, all rows are exported.
 
         :param overwrite: replace the file if it exists.
-        :raises HostError: for any other extension, or if the file exists or cannot be written.
+        :raises HostError: if the file has an unsupported extension, already exists or cannot be written.
         """
         from kafkalab.analysis.requests.export import export_rows
         from kafkalab.analysis.requests.row import Row
@@ -132,9 +134,10 @@ class CapturedRequests:
 
     @query()
     def read_requests(self, cursor: Cursor, *, sync: bool = False) -> RingUpdate:
-        """Return the rows captured since a cursor, for a :class:`~kafkalab.analysis.requests.history.RequestHistory`.
+        """Return the requests captured after the position given by ``cursor``. The result is used to update a
+        :class:`~kafkalab.analysis.requests.history.RequestHistory`.
 
-        :param sync: flush the nodes' newest rows first. Otherwise nodes flush ten times a second.
+        :param sync: make the nodes report their latest captured requests first. Otherwise, nodes report them ten times per second.
         """
         check_types(CaptureRefused, Cursor, cursor=cursor)
         if sync:

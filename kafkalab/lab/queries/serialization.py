@@ -55,7 +55,7 @@ class OffsetRange(NamedTuple):
 
 
 class RecordCount(NamedTuple):
-    """One of the ledger's counts, such as the number of lost records, together with the records that it covers."""
+    """A count from the ledger, such as the number of lost records, with details of which records were counted."""
 
     records: int
     is_lower_bound: bool
@@ -104,7 +104,7 @@ def arguments_type(query: Command | Query) -> type:
 
 
 def result_type(query: Command | Query) -> Any:
-    """Return the type that describes the result of a command or query in JSON."""
+    """Return the type that describes the JSON result of a command or query."""
     return _json_type(get_type_hints(query.method, localns=_DEFERRED_TYPES)["return"])
 
 
@@ -121,7 +121,7 @@ def decode_result(query: Command | Query, body: bytes) -> Any:
 def convert_arguments(query: Command | Query, values: Mapping[str, Any], *, strict: bool = True) -> dict[str, Any]:
     """Convert a decoded JSON object into keyword arguments for a command or query.
 
-    :param strict: False also accepts numbers and booleans that are written as strings.
+    :param strict: if False, numbers and booleans may also be given as strings.
     :raises msgspec.ValidationError: if an argument is missing, unknown, out of range or of the wrong type.
     """
     arguments: dict[str, Any] = _python_value(msgspec.convert(values, arguments_type(query), strict=strict, str_keys=True))

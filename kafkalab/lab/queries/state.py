@@ -51,7 +51,7 @@ class StateQueries:
 
     @query()
     def wait_for_leader(self, topic: str, partition: int = 0, *, other_than: int | None = None, timeout: float = READY_TIMEOUT_S) -> int:
-        """Wait until a running broker leads a partition, and return its id.
+        """Wait until the partition's leader is a running broker, and return that broker's id.
 
         A killed leader stays in the metadata until its session expires, so this also waits for the failover.
 
@@ -88,7 +88,7 @@ class StateQueries:
 
     @query()
     def wait_for_no_lag(self, group: str, topic: str | None = None, *, timeout: float = READY_TIMEOUT_S) -> None:
-        """Wait until a group has committed every record. Transaction markers and aborted records do not count as lag.
+        """Wait until a group has committed offsets for all records. Transaction markers and aborted records do not count as lag.
 
         :param topic: the topic to check. The default is every topic for which the group has assignments or committed offsets.
         :raises HostError: on timeout. The message names a partition with lag.

@@ -27,7 +27,7 @@ second.
 """
 
 HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_all_gone", "kill_all", "restore_rules", *COMMANDS, *QUERIES})
-"""The names of the calls that are dispatched to host methods."""
+"""The names of the RPC calls that are forwarded to the cluster host."""
 CHANGES_NODES: Final = frozenset(
     {"start", "add_broker", "remove_broker", "add_controller", "remove_controller", "migrate_to_kraft", "roll_back_migration"}
 )
@@ -96,7 +96,8 @@ class HostProcess:
         if self._workload is None:
             return
         if host.are_brokers_down:
-            # Do not wait: a consumer would keep trying to commit and leave its group until its session expired.
+            # Do not wait for the clients to close. With all brokers down, a consumer keeps trying to commit offsets and leave its group
+            # until its session expires.
             self._workload.close(timeout=0)
         else:
             self._workload.close()

@@ -1,4 +1,4 @@
-"""A saved cluster and its file format."""
+"""Defines a saved cluster entry and the format of the file that stores it."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ _OPTION_TYPES: Final = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SavedCluster:
-    """A local cluster with its options, or an external cluster with its address."""
+    """A saved cluster entry. It stores the options for a local cluster, or the address of an external cluster."""
 
     key: str
     """A permanent identifier, also used as the name of the entry's file."""
@@ -61,7 +61,7 @@ class SavedCluster:
     opened_ms: int = 0
     """When the cluster was last opened, or 0 if it has never been opened."""
     noted_digest: str = field(default="", compare=False)
-    """A digest of the options that were saved when the cluster was opened. A mismatch with the options now in the file means that the user
+    """A digest of the options that were saved when the cluster was opened. If the options in the file no longer match this digest, the user
     has edited the file.
     """
 
@@ -76,8 +76,8 @@ def to_json(entry: SavedCluster) -> str:
     data: dict[str, Any] = {"version": FILE_VERSION, **{name: getattr(entry, name) for name in _ENTRY_TYPES}}
     if entry.options is not None:
         options = {name: getattr(entry.options, name) for name in _OPTION_TYPES}
-        # Do not save --no-secure, which applies to a single run. A saved value would disable security even if the cluster was secured
-        # later.
+        # Do not save --no-secure, because it applies only to the current run. If it were saved, it would keep disabling security even after
+        # the user had secured the cluster.
         options["secure"] = entry.options.secure or None
         options["nodes"] = msgspec.to_builtins(entry.options.nodes)
         data["options"] = {**options, "data_dir": str(entry.folder), "config": dict(entry.options.config)}

@@ -1,4 +1,4 @@
-"""Measures, copies and deletes a cluster's data directory."""
+"""Functions for copying and deleting a cluster's data directory, and for measuring its size."""
 
 from __future__ import annotations
 
@@ -85,7 +85,8 @@ def size_of(folder: Path, cluster: ClusterPlan) -> int:
 def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
     """Copy a cluster to a new directory. The copy gets a new cluster id, so that its nodes can never join the original.
 
-    A ZooKeeper cluster keeps its id, which is stored in the ensemble's transactions and snapshots.
+    A copy of a ZooKeeper-mode cluster keeps the original cluster id, because the id is stored in ZooKeeper's transaction logs and
+    snapshots.
 
     :raises HostError: if the cluster is in use or was not created by KafkaLab.
     :raises OSError: if a file cannot be copied. The new directory is then removed.
@@ -121,7 +122,7 @@ def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
 
 
 def _reject_links(paths: list[Path]) -> None:
-    """Reject file system links. Otherwise, the linked data would be either missing from the copy or shared with the original cluster."""
+    """Reject symbolic links. The data that they point to would be either missing from the copy or shared with the original cluster."""
     for path in filter(Path.is_symlink, paths):
         raise HostError(
             translatable("{path} is a link to another location. Move the linked files into the cluster's data directory first.").format(

@@ -76,8 +76,8 @@ def free_name(wish: str, taken: Iterable[str]) -> str:
 def folder_for(options: ClusterOptions, default_folder: Path) -> Path:
     """Return the data directory from the options, or the default directory.
 
-    ZooKeeper mode has a separate default, because a directory stays in the metadata mode that it was created with. Similarly, each
-    combination of a Compose file and its node layout gets a separate directory.
+    ZooKeeper mode has its own default directory, because a data directory is tied to the metadata mode that it was created with. Each
+    Compose file also gets its own directory, and gets a new one if its node layout changes.
     """
     if options.data_dir is None and options.compose_file:
         identity = ascii((options.compose_file, options.cluster_id, sorted((node.node_id, node.roles) for node in options.nodes)))
@@ -126,18 +126,18 @@ class Library:
     # --- entries that need not be saved yet ----------------------------------------------------------
 
     def of_options(self, options: ClusterOptions) -> SavedCluster:
-        """Return the saved cluster entry for the data directory in ``options``. The given options replace the entry's saved options in the
-        result.
+        """Look up the saved cluster that uses the data directory in ``options``. The returned entry has the given options instead of its
+        saved ones.
         """
         folder = folder_for(options, self.default_folder).absolute()
         if (known := self._in_folder(folder)) is None:
             known = self._unsaved(_project_name(options) if options.compose_file else folder.resolve().name, str(folder))
             if options.compose_file and folder.parent == self._folders:
-                known = replace(known, key=folder.name)  # This key tells has_made() that KafkaLab chose the directory.
+                known = replace(known, key=folder.name)  # has_made() uses this key to recognize that KafkaLab chose the directory.
         return replace(known, options=replace(options, data_dir=folder))
 
     def of_folder(self, folder: Path) -> SavedCluster:
-        """The entry for the cluster in a directory.
+        """Return the saved cluster entry for a data directory.
 
         :raises HostError: if the directory holds no cluster.
         """
@@ -149,7 +149,7 @@ class Library:
         return self._in_folder(folder) or self.of_options(fitted(ClusterOptions(port=DEFAULT_PORT), folder))
 
     def of_address(self, address: str, *, is_read_only: bool, properties_file: str = "") -> SavedCluster:
-        """The entry for the cluster at an address. A cluster saved as read-only stays read-only."""
+        """Return the saved cluster entry for an external cluster's address. A cluster that was saved as read-only stays read-only."""
         known = [entry for entry in self.entries() if entry.address == address]
         entry = max(known, key=lambda candidate: candidate.is_read_only) if known else self._unsaved(address, address)
         return replace(
@@ -164,7 +164,8 @@ class Library:
 
     def _unsaved(self, name: str, place: str) -> SavedCluster:
         entries = self.entries()
-        # Derive the key from the location, so that two app instances that open the same location concurrently get the same key.
+        # Derive the key from the cluster's directory or address, so that two app instances get the same key if they open the cluster at the
+        # same time.
         key = _key(name, hashlib.sha256(os.fsencode(place)).hexdigest()[:8])
         return SavedCluster(
             key=_key(name) if any(entry.key == key for entry in entries) else key, name=free_name(name, (entry.name for entry in entries))
@@ -210,7 +211,7 @@ class Library:
         return is_left
 
     def delete_all(self) -> list[str]:
-        """Remove all entries, and delete the data of clusters whose directory was chosen by KafkaLab.
+        """Remove all saved clusters. A cluster's data is also deleted if KafkaLab, rather than the user, chose its directory.
 
         Returns a message for each cluster whose data was not deleted.
         """

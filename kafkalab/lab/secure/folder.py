@@ -1,4 +1,4 @@
-"""The owner-only directory that holds a cluster's keys and passwords."""
+"""Manages the directory that holds a cluster's keys and passwords. Only its owner can access it."""
 
 from __future__ import annotations
 

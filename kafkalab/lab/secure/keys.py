@@ -47,8 +47,8 @@ class Keys:
             if (folder / AUTHORITY_FILE).exists():
                 _log.warning("%s is missing, damaged or about to expire. Clients must trust the new %s.", path, AUTHORITY_FILE)
             _back_up_user_key(path, entry)
-            # Give each CA a unique name. A client that is set up with another cluster's CA then reports an unknown CA, rather than a bad
-            # signature.
+            # Give each CA a unique name. If a client is configured with another cluster's CA by mistake, it will then report an unknown CA
+            # instead of a bad signature.
             entry = Authority.create(f"{_AUTHORITY_NAME} {secrets.token_hex(4)}").entry
         self._authority = Authority(entry)
         write_file(path, entry.pem().encode())
@@ -57,7 +57,7 @@ class Keys:
         write_file(folder / PKCS12_FILE, self._authority.pkcs12_truststore(TRUSTSTORE_PASSWORD))
 
     def certify(self, login: Login, hosts: Collection[str] = ()) -> None:
-        """Issue a certificate for a user, unless the stored certificate covers these hosts and is not close to expiring."""
+        """Issue a certificate for a user. The existing certificate is reused if it covers the given hosts and is not about to expire."""
         entry = _stored(login.key_file)
         try:
             if entry is None or not self._authority.is_current(entry, hosts):
@@ -97,7 +97,7 @@ def _back_up_user_key(path: Path, entry: KeyEntry | None) -> None:
 
 
 def password_of(login: Login) -> str:
-    """Read a user's password file, or generate a password.
+    """Return a user's password from its file, or generate one if there is none.
 
     Any byte order mark or surrounding whitespace added by an editor is removed from the file.
     """
@@ -115,7 +115,7 @@ def password_of(login: Login) -> str:
 
 
 def java_settings(login: Login, protocol: str, password: str = "") -> dict[str, str]:
-    """Return a user's Java client config for a listener with the given security protocol."""
+    """Return the Java client config that a user needs to connect with the given security protocol."""
     settings = {"security.protocol": protocol}
     if protocol.endswith("SSL"):
         settings |= {"ssl.truststore.type": "JKS", "ssl.truststore.location": (login.folder / JKS_FILE).as_posix()}

@@ -1,4 +1,4 @@
-"""Sets up security at cluster startup: the additional node configs and the client credentials.
+"""Sets up security when a cluster starts, by generating additional node configs and client credentials.
 
 KafkaLab's own clients need neither the user's credentials nor an unsecured port. They use an additional loopback listener that requires a
 certificate from the cluster's CA.
@@ -90,7 +90,9 @@ class SecuritySetup:
         return ClusterAccess(own_bootstrap_servers, self.own_client, protocol, users_file, self.login, self._node.properties_file)
 
     def client_config(self, user: str) -> dict[str, str]:
-        """Return a user's librdkafka config. If KafkaLab generates no users, return the config for its internal listener instead."""
+        """Return the librdkafka config for a user. If KafkaLab does not generate the users, return the config for connecting to its
+        internal listener instead.
+        """
         if self.login is None and user == ADMIN:
             return librdkafka_settings(self._node, "SSL", "")
         if user not in self.passwords:
@@ -218,6 +220,8 @@ def _hosts_of(listeners: ListenerPlans) -> set[str]:
 
 
 def _scram_users_in(settings: Mapping[str, str]) -> dict[str, str]:
-    """Return the SCRAM users that brokers authenticate as. In Apache Kafka, ``kafka-storage format --add-scram`` creates these users."""
+    """Return the SCRAM users that the brokers themselves use to log in. In Apache Kafka, ``kafka-storage format --add-scram`` creates these
+    users.
+    """
     logins = [parse_jaas(text, key).options for key, text in settings.items() if text and ".scram-" in key and key.endswith(JAAS_CONFIG)]
     return {login["username"]: login["password"] for login in logins if login.get("username") and login.get("password")}

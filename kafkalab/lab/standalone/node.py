@@ -207,7 +207,7 @@ def _listeners(
     """
     brokers, controllers = configured_listeners(settings)
     if LISTENERS not in settings:
-        # Kafka's default is this port on all interfaces. KafkaLab listens on loopback unless configured otherwise.
+        # By default, Kafka listens on this port on all interfaces. KafkaLab listens only on loopback unless configured otherwise.
         brokers = [Named(PLAINTEXT, LOCALHOST, DEFAULT_PORT)]
     for role, named, kind in ((CONTROLLER, controllers, "in"), (BROKER, brokers, "outside")):
         if bool(named) != (role in roles):
@@ -225,7 +225,7 @@ def _listeners(
 
 
 def _with_free_ports(endpoints: Sequence[Endpoint]) -> tuple[Endpoint, ...]:
-    """Return the listeners with each port 0 replaced by a free port."""
+    """Assign a free port to every listener whose port is 0, and return the listeners."""
     taken = {endpoint.port for endpoint in endpoints}
     placed = []
     for endpoint in endpoints:

@@ -20,14 +20,14 @@ _log = logging.getLogger("kafkalab.engine.events")
 
 BURST_S: Final = 5.0
 PARTITION_LINES_MAX: Final = 10
-"""The maximum number of log lines for each kind of partition event within ``BURST_S`` seconds. One broker failure can affect thousands of
-partitions.
+"""The maximum number of log lines for each kind of partition event within ``BURST_S`` seconds. A limit is needed because one broker failure
+can affect thousands of partitions.
 """
 LINES_MAX: Final = 200
 """The maximum number of log lines for each kind of event within ``BURST_S`` seconds. Partition events have a separate limit."""
 PART_LENGTH_MAX: Final = 1_000
-"""The maximum length of a logged event's headline, and of each of its details. A limit is needed because a group id alone can have 32,767
-characters.
+"""The maximum length of each part of a logged event (the headline and each detail). A limit is needed because a group id alone can be
+32,767 characters long.
 """
 
 

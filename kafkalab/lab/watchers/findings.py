@@ -30,7 +30,7 @@ then.
 
 
 class FindingsWatch:
-    """Runs the diagnostics while request capture is on, and publishes the findings as telemetry state."""
+    """Runs the client diagnostics while request capture is enabled, and publishes the resulting findings to the telemetry hub."""
 
     def __init__(self, hub: TelemetryHub, schemas: Callable[[], SchemaCatalog | None] = lambda: None) -> None:
         self._hub = hub
@@ -143,8 +143,8 @@ class FindingsWatch:
         ledger = [self._ledger_updates.popleft() for _ in range(len(self._ledger_updates))]
         events: list[Event] = []
         levels: dict[LevelKey, Level | None] = {}
-        # The requests, the events and the clock must be read at nearly the same moment, so retry if reading them took too long. Otherwise,
-        # the diagnostics could see a group member's removal but not its JoinGroup request, and would miss the problem.
+        # The captured requests, the events and the current time must form a consistent snapshot, so retry if reading them took too long.
+        # Otherwise, the diagnostics could see a group member's removal but not its JoinGroup request, and would miss the problem.
         for _ in range(READINGS_MAX):
             began_s, now_ms = time.monotonic(), time.time() * 1000
             update = ring.read(self._examiner.cursor)

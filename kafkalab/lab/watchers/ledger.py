@@ -47,7 +47,7 @@ class LedgerWatch:
         self._thread.start()
 
     def stop(self) -> None:
-        """Add the nodes' last activity reports to the ledger, then stop the thread."""
+        """Add the nodes' final activity reports to the ledger, then stop the thread."""
         self._stopping.set()
         self._has_news.set()
         if self._thread.is_alive():

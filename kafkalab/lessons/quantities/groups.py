@@ -35,7 +35,7 @@ def group_state(facts: Facts, group: str) -> Value:
 
 @quantity("group-leader", "GROUP")
 def group_leader(facts: Facts, group: str) -> Value:
-    """The client id of the member that computes the assignment of a classic group."""
+    """The client id of a classic group's leader, which is the member that computes the partition assignment."""
     if (level := facts.view.get(GroupKey(group))) is None:
         return None
     return next((member.client_id for member in level.members if member.member_id == level.leader_id), None)
@@ -61,7 +61,9 @@ def committed(facts: Facts, group: str, place: str) -> Value:
 
 @quantity("lag", "GROUP PLACE")
 def lag(facts: Facts, group: str, place: str) -> Value:
-    """The group's total lag behind the high watermarks. If a partition has no committed offset, its log start offset is used."""
+    """The group's total lag, relative to the high watermarks. If a partition has no committed offset, its lag is measured from the log
+    start offset.
+    """
     leaders = [partition.replica_states.get(partition.leader) for partition in partitions_at(facts, place)]
     lags = [
         max(0, leader.high_watermark - (leader.log_start_offset if offset is None else offset))
@@ -81,7 +83,9 @@ def _check_metric(_group: str, _place: str, figure: str) -> None:
 
 @quantity("deliveries", "GROUP PLACE FIGURE", check=_check_metric)
 def deliveries(facts: Facts, group: str, place: str, figure: str) -> Value:
-    """A delivery metric of a share group. Partition leaders report these metrics while the group's members are fetching."""
+    """The value of one of a share group's delivery metrics. Partition leaders report these metrics while the group's members are
+    fetching.
+    """
     _check_metric(group, place, figure)
     levels = (
         facts.view.get(InFlightKey(partition.leader, group, partition.topic, partition.partition))

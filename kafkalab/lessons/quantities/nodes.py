@@ -59,7 +59,7 @@ def down_node(facts: Facts) -> Value:
 
 @quantity("other-broker", "NODE [NUMBER]")
 def other_broker(facts: Facts, node_id: int, number: int = 1) -> Value:
-    """The nth broker other than the given node."""
+    """The nth broker in id order, not counting the given node."""
     others = sorted(node.node_id for node in facts.snapshot.nodes if "broker" in node.roles and node.node_id != node_id)
     return others[number - 1] if 0 < number <= len(others) else None
 

@@ -15,7 +15,7 @@ from kafkalab.workload.programs.settings import SETTINGS
 
 
 def _busiest(report: ProgramReport) -> Value:
-    """The busiest partition's share of the client's recent records, as a percentage."""
+    """The percentage of the client's recent records that belong to its busiest partition."""
     counts = Counter(record.partition for record in report.recent)
     return round(100 * max(counts.values()) / counts.total()) if counts else None
 

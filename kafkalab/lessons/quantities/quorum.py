@@ -27,7 +27,7 @@ def quorum_state(facts: Facts, node_id: int) -> Value:
 
 @quantity("standby-controller", "[NUMBER]")
 def standby_controller(facts: Facts, number: int = 1) -> Value:
-    """The nth running voter other than the active controller."""
+    """The nth running voter, not counting the active controller."""
     others = sorted(set(_voters(facts)) & set(_members(facts)) - {facts.snapshot.controller})
     return others[number - 1] if 0 < number <= len(others) else None
 

@@ -1,4 +1,4 @@
-"""Provides lessons with information about the records in a log. Records are read in the same way as in the Records tab."""
+"""Provides lessons with information about the records in a log. It reads records the same way the Records tab does."""
 
 from __future__ import annotations
 

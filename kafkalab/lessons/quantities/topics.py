@@ -66,13 +66,13 @@ def setting(facts: Facts, topic: str, name: str) -> Value:
 
 @quantity("leader", "PARTITION")
 def leader(facts: Facts, partition: TopicPartition) -> Value:
-    """The leader according to the controller."""
+    """The partition's leader, according to the controller."""
     return None if (found := partition_of(facts, partition)) is None or found.leader < 0 else found.leader
 
 
 @quantity("acting-leaders", "PARTITION")
 def acting_leaders(facts: Facts, partition: TopicPartition) -> Value:
-    """The brokers that consider themselves the leader."""
+    """The brokers that are currently acting as the partition's leader, whether or not the controller agrees."""
     found = partition_of(facts, partition)
     return (
         None if found is None else tuple(sorted(node_id for node_id, replica in found.replica_states.items() if replica.is_leader)) or None

@@ -30,7 +30,7 @@ class Entry(NamedTuple):
     line: int
     data: Any
     text: str | None
-    """The raw line, if the entry is a line of the file."""
+    """The original text of the line, if the file has one entry per line."""
 
     def as_value(self) -> str:
         return write_json(self.data, compact=True) if self.text is None else self.text
@@ -56,7 +56,7 @@ class EntryReader:
         self.table: tables.Table | None = None
         self.is_json = False
         self.head: list[str] = []
-        """The first lines, used to detect the syntax."""
+        """The first few lines of the file, which are used to detect its syntax."""
 
     def __enter__(self) -> Self:
         return self
@@ -153,7 +153,7 @@ def _plain(lines: Iterator[str]) -> Iterator[Entry]:
 
 def _json_lines(lines: Iterator[str]) -> Iterator[Entry]:
     for number, line in enumerate(lines, 1):
-        # Strip byte order marks from every line, because a concatenated file has one at the start of each part.
+        # Strip byte order marks from every line. If several files were concatenated, each of them may have started with one.
         if text := line.lstrip("\ufeff").strip():
             try:
                 data = read_json(text)

@@ -55,7 +55,8 @@ def export_records(
 
     The file is moved into place only when complete, so an error or cancellation leaves an existing file untouched.
 
-    :param choices: the formats of "key" and "value". They are used to write a readable version next to binary data.
+    :param choices: the formats for decoding the key and value, keyed by "key" and "value". They are used to export a human-readable version
+        alongside binary data.
     :param replaces: whether the user has agreed to overwrite an existing file, including a file created during the export.
     """
     is_csv = path.suffix.lower() == ".csv"

@@ -131,7 +131,8 @@ def partition_in(fields: Mapping[str, Any]) -> int | None:
 def timestamp_in(fields: Mapping[str, Any]) -> int | None:
     """Parse a timestamp given as epoch milliseconds or as a date and time.
 
-    A ten-digit number is read as seconds, unless an offset field shows that the record was exported from Kafka.
+    A ten-digit number is interpreted as epoch seconds, unless the record has an offset field. That field indicates an export from Kafka,
+    where timestamps are always in milliseconds.
     """
     text = _text(fields.get("timestamp"))
     if not text:

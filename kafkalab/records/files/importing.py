@@ -84,7 +84,7 @@ class RecordFile:
         self._is_sorted_first = False
         self._cells = CellTypes(options.text_columns, "")
         self._lines: defaultdict[Matter | str, list[int]] = defaultdict(list)
-        """For each import warning or note, the numbers of the first few lines that caused it."""
+        """The line numbers where each import warning or note occurred. Only the first few are kept."""
         self._topics: set[str] = set()
         self._stamp: tuple[int, int] | None = None
 

@@ -35,8 +35,8 @@ class Limits:
     partitions: int | None = None
     batch_bytes_max: int | None = LogConfig().max_message_bytes
     codecs: tuple[int, ...] = (Codec.NONE,)
-    """The producer's compression codec, plus the topic's codec if one is configured. A record must fit within the size limit under each
-    codec.
+    """The producer's compression codec, plus the topic's codec if one is configured. A record must fit within the size limit when
+    compressed with each of them.
     """
     needs_keys: bool = False
     timestamp_bounds_ms: dict[str, int] = field(default_factory=dict)

@@ -22,7 +22,7 @@ class RowLayout(StrEnum):
     RECORDS = "records"
     VALUES = "values"
     LINES = "lines"
-    """Each line is a value, and is not parsed."""
+    """Each line of the file becomes a record value, without being parsed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class ImportOptions:
     keep_partitions: bool = True
     keep_timestamps: bool = True
     text_columns: frozenset[str] = frozenset()
-    """Columns that remain JSON strings even if they look like numbers. "*" selects all columns."""
+    """The columns to import as JSON strings even if their values look like numbers. "*" selects all columns."""
     delimiter: str = ""
     """The column delimiter. If empty, it is detected from the file."""
     header_row: int | None = None

@@ -1,6 +1,7 @@
 """Recognizes files exported by other tools, and undoes the changes that those tools make to record data.
 
-Entries are converted to KafkaLab's export fields. If the export lost data, the file is rejected with an error that names the tool.
+Each entry is converted to use the same fields as KafkaLab's own exports. If the other tool lost data during the export, the file is
+rejected with an error that names the tool.
 """
 
 from __future__ import annotations
@@ -156,7 +157,7 @@ def _console_content(wrapper: Mapping[str, Any], *, is_encoded: bool) -> tuple[A
         if not is_encoded:
             raise _already_decoded_error(Origin.CONSOLE, str(encoding))
         return as_json, "", True
-    # The original was either the bare text or a quoted JSON string. The recorded size distinguishes the two.
+    # The original payload was either plain text or a quoted JSON string. Use the payload size in the export to determine which.
     spellings = [payload, as_json] if isinstance(payload, str) else [as_json]
     exact = next((text for text in spellings if not size or _size(text) == size), None)
     if exact is None and isinstance(payload, str):

@@ -28,7 +28,7 @@ _TITLE_ROWS_MAX: Final = 20
 _SEPARATOR_LINE: Final = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
 """Matches a line such as ``sep=;`` at the start of a file, which tells Excel which delimiter to use."""
 _DATA: Final = re.compile(r"[-+−($€£]?\d[\d\s.,:/TZ+%)-]*(e[-+]?\d+)?|true|false|null|n/a|[\[{].*[\]}]|[^\s@]+@[^\s@]+\.\w+", re.I | re.S)
-"""Cells that are unlikely to be column names: numbers, dates, JSON and email addresses."""
+"""Matches cell values that are unlikely to be column names: numbers, dates, JSON and email addresses."""
 _USUAL_NAMES: Final = frozenset(
     {"id", "name", "type", "status", "title", "description", "date", "time", "email", "city", "country", "code", "message", "text"}
     | {"key", "value", "user", "customer", "product", "category", "이름", "번호", "날짜"}
@@ -45,7 +45,7 @@ class Table:
     """Whether each delimiter is followed by a space."""
     header: list[str] = field(default_factory=list)
     names: list[str] = field(default_factory=list)
-    """Column names. The name is empty for a column that the header leaves unnamed."""
+    """The column names. If a header cell is blank, the column's name is an empty string."""
     doubts: list[tuple[Matter, str]] = field(default_factory=list)
 
 
@@ -144,7 +144,7 @@ def _is_spaced(row: _Row) -> bool:
 
 
 def _sample(head: Sequence[str], delimiter: str, skipped: int = 0, *, is_spaced: bool = True) -> list[_Row]:
-    """Return the non-empty rows, stopping at the first row whose quoting is invalid with this delimiter."""
+    """Parse rows with the given delimiter and return those that are not empty. Parsing stops at the first row that has invalid quoting."""
     reader, sample, line = _reader(iter(head[skipped:]), delimiter, is_spaced=is_spaced), [], skipped + 1
     with suppress(csv.Error):
         for cells in reader:
@@ -220,8 +220,8 @@ def _shown(row: _Row) -> str:
 
 
 def _first_full_row(sample: Sequence[_Row]) -> _Row:
-    """Return the first row that has at least the usual number of non-empty cells. This skips shorter rows above the header, such as titles,
-    export details and column group labels.
+    """Find the first row of the table itself, skipping any titles, export details and column group labels above it. Such rows are
+    recognized by having fewer non-empty cells than a typical row.
     """
     usual = Counter(row.filled for row in sample).most_common(1)[0][0]
     candidates = sample[:_TITLE_ROWS_MAX]
@@ -239,10 +239,10 @@ def _columns(header: _Row, below: Sequence[_Row]) -> Iterator[tuple[str, list[st
 
 
 def _looks_like_data(header: _Row, below: Sequence[_Row]) -> bool:
-    """Whether the supposed header row looks like data.
+    """Whether the row that was taken to be the header looks like a data row.
 
-    This is true if any header cell resembles a number or is repeated in its column. It is also true if a header cell matches the cells
-    below it when digits are ignored.
+    A row looks like data if any of its cells resembles a number or appears again in the same column. The same applies if a cell differs
+    from the cells below it only in its digits.
     """
 
     def shape(cell: str) -> str:

@@ -30,7 +30,7 @@ class AvroSchema(Schema):
     def __init__(self, text: str, others: Callable[[], Iterable[str]], where_looked: str = "") -> None:
         """Parse an Avro schema.
 
-        :param others: returns other schemas to search for types that this schema does not define.
+        :param others: a callback that returns additional schemas. They are searched for any types that this schema does not define.
         :param where_looked: describes where those schemas come from, for use in error messages.
         """
         try:
@@ -48,7 +48,7 @@ class AvroSchema(Schema):
         return Reading(data, write_json(data), problem=problem)
 
     def read_many(self, payload: bytes, count: int) -> list[Any]:
-        """Read consecutive records, as in a container file block."""
+        """Decode records that are stored back to back, as they are in a block of an Avro container file."""
         return self._read(AvroSource(payload), count)
 
     def _read(self, source: AvroSource, count: int) -> list[Any]:
@@ -91,7 +91,7 @@ class AvroSchema(Schema):
         raise no_example()
 
     def fingerprint(self) -> bytes:
-        """The CRC-64-AVRO fingerprint of the canonical form, as used in the single-object encoding header."""
+        """The CRC-64-AVRO fingerprint of the schema's canonical form. Avro's single-object encoding puts this fingerprint in its header."""
         try:
             canonical = write_json(self._type.canonical(set()), compact=True)
             return _crc64(canonical.encode(errors="replace")).to_bytes(8, "little")

@@ -50,7 +50,7 @@ def shown_time(logical: str, stored: int) -> int | str:
 
 
 def stored_time(logical: str, text: str) -> int:
-    """Parse a date or time to its stored value. A timestamp without a zone is in UTC.
+    """Parse a date or time string into the number that Avro stores. A timestamp without a time zone is treated as UTC.
 
     :raises ValueError, OverflowError: if the text is invalid for the type, or storing it would lose precision or the time zone.
     """

@@ -24,7 +24,7 @@ from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX, NIL_UUID, brief, brief_json
 
 VALUE_CHARACTERS: Final = 8
-"""The estimated JSON size of a value, excluding its name."""
+"""The estimated number of characters that one value takes up in JSON, not counting its field name."""
 SHOWN_CHARACTERS_MIN: Final = 2_000_000
 SHOWN_CHARACTERS_PER_BYTE: Final = 64
 """The number of JSON characters that decoding may produce per input byte. Together with SHOWN_CHARACTERS_MIN, it limits the size of a
@@ -43,7 +43,7 @@ class LimitError(Exception):
 
 
 class NoExampleError(Exception):
-    """No example can be generated, because the type has no finite value."""
+    """Raised when no example can be generated, because no value of finite size is valid for the type."""
 
 
 class Allowance:
@@ -108,7 +108,7 @@ class AvroSource(Allowance):
 
 
 class Sink(Allowance):
-    """Encoder output, with a limit on the number of values written."""
+    """Collects the Avro encoder's output, and limits the number of values that the encoder may write."""
 
     def __init__(self, text_length: int) -> None:
         super().__init__(WRITTEN_VALUES_MIN + WRITTEN_VALUES_PER_CHARACTER * text_length)
@@ -129,8 +129,8 @@ class Sink(Allowance):
 
 
 class Sketch(Allowance):
-    """State for generating an example, with a limit on its length in characters. Optional content is included only if ``is_full``
-    is set.
+    """Holds the state used while generating example data for a schema, and limits the example's length in characters. Optional content is
+    included only if ``is_full`` is set.
     """
 
     def __init__(self, *, is_full: bool) -> None:
@@ -519,7 +519,9 @@ class Union(AvroType):
         return {branch.name: data}
 
     def _attempts(self, data: Any, *, is_default: bool) -> list[tuple[int, Any]]:
-        """Return the (branch index, data) pairs to try when encoding. Branches that would round a number come last."""
+        """Return the union branches to try when encoding a value, as (branch index, data) pairs. A branch that would require rounding a
+        number is tried last.
+        """
         branches = list(enumerate(self._branches))
         tag = next(iter(data)) if isinstance(data, dict) and len(data) == 1 else None
         tagged = [(position, data[tag]) for position, branch in branches if branch.name == tag]

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 
 class FormatError(ValueError):
-    """Data does not match a format, or the schema is unavailable. The message is shown to the user."""
+    """Raised when data is not valid in the chosen format, or when the schema is unavailable. The message is shown to the user."""
 
 
 class FormatKind(StrEnum):
@@ -77,7 +77,7 @@ class FormatChoice:
 def automatic(registry: RegistryAddress | None, topic: str, part: str) -> FormatChoice:
     """Return a :class:`FormatChoice` that auto-detects the format of a topic's "key" or "value".
 
-    As in Confluent's clients, schemas are looked up in the registry context of the topic's default subject.
+    As in Confluent's clients, the topic's default subject determines which registry context is searched for schemas.
     """
     return FormatChoice(registry=registry, subject=f"{topic}-{part}" if registry and topic else "")
 
@@ -87,13 +87,13 @@ class Decoded(NamedTuple):
     """The decoded data, which contains only JSON types."""
     text: str
     choice: FormatChoice
-    """The format to use when encoding ``text`` again. It is always a specific format rather than auto-detection. If the text cannot be
-    encoded again, the format is hex and the user edits the raw bytes.
+    """The format that converts ``text`` back to bytes. This is always a specific format, never auto-detection. If the text cannot be
+    converted back, the format is hex and the user edits the raw bytes.
     """
     label: str
     """A display name, such as "JSON" or "Avro #7"."""
     problem: str = ""
-    """Why the chosen format was not used, or which constraint the data violates."""
+    """A message that explains why the chosen format was not used, or which constraint the data violates."""
 
 
 class Format(ABC):

@@ -1,4 +1,4 @@
-"""The wire format headers that identify a payload's schema. Serializers prepend these headers to the payload."""
+"""Handles the wire format headers that serializers prepend to a payload to identify its schema."""
 
 from __future__ import annotations
 

@@ -128,7 +128,7 @@ def _multiple_of(validator: Any, divisor: Any, data: Any, schema: Any) -> Errors
         return
     (digits, exponent), (divisor_digits, divisor_exponent) = _digits_and_exponent(data), _digits_and_exponent(divisor)
     shift = exponent - divisor_exponent
-    # Avoid computing the full power of ten, because a number such as 1e999999999 would exhaust memory.
+    # Use modular arithmetic instead of expanding the exponent, because a number such as 1e999999999 would exhaust memory.
     if shift >= 0:
         rest = digits * pow(10, shift, divisor_digits) % divisor_digits
     else:
@@ -148,7 +148,7 @@ def _unique_items(validator: Any, is_wanted: Any, data: Any, schema: Any) -> Err
 
 
 def identity_of(data: Any) -> Hashable:
-    """A hashable key that follows JSON equality: 1 equals 1.0, but not true."""
+    """Return a hashable key for comparing JSON values. As in JSON Schema, 1 and 1.0 are equal, but 1 and true are not."""
     if isinstance(data, dict):
         return frozenset((name, identity_of(member)) for name, member in data.items())
     if isinstance(data, list):

@@ -63,7 +63,7 @@ class Documents:
 
     @cached_property
     def registry(self) -> Registry[Any]:
-        """The registry for resolving references. The root must be a valid schema."""
+        """The registry used to resolve ``$ref`` references. Access it only if the root document is a valid schema."""
         return self._registry.crawl()
 
     def draft_of(self, schema: Any) -> Draft:
@@ -80,7 +80,9 @@ class Documents:
 
 
 def _record_drafts(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]) -> Resource[Any]:
-    """Record the JSON Schema draft of each object, keyed by ``id()``. The object is kept alive so that its id cannot be reused."""
+    """Record which JSON Schema draft applies to each object, keyed by ``id()``. The object is kept alive so that its id cannot be
+    reused.
+    """
     places = [(document, default)]
     for schema, draft in places:
         if isinstance(schema, list):

@@ -45,7 +45,7 @@ _KEYWORDS_BY_TYPE: Final = {
     "boolean": (),
     "null": (),
 }
-"""Maps each JSON type to the schema keywords that suggest that type. Types are tried in this order."""
+"""For each JSON type, the keywords that indicate that a schema expects that type. Types are tried in this order."""
 
 
 class _Part(NamedTuple):

@@ -115,8 +115,8 @@ class _TextGenerator:
         return self._group()[0]
 
     def _group(self) -> tuple[str, re.Match[str] | None]:
-        """Generate text for one alternative of the current group. Returns the text and the closing parenthesis token, including its
-        quantifier.
+        """Generate text that matches one of the alternatives in the current regex group. Returns the text and the token that closes the
+        group, including any quantifier.
         """
         alternatives, closing = [""], None
         for token in self._tokens:

@@ -22,8 +22,8 @@ from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, i
 
 CHECK_S: Final = 0.5
 CHECK_AFTER_TIMEOUT_S: Final = 0.05
-"""The shorter timeout that is used for reading records once a validation has timed out. It limits the delay if the remaining records are
-just as slow to validate.
+"""After one validation has timed out, this shorter timeout applies to the records that are read next. It limits the delay if those records
+are just as slow to validate.
 """
 WRITING_S_PER_CHARACTER: Final = 50e-6
 """The extra validation time allowed per character when writing a record. Writes need more time, because a timeout causes the record to be
@@ -115,7 +115,7 @@ def _document(text: str) -> Any:
 
 def from_file(path: Path) -> Schema:
     def source_of(name: str) -> str:
-        # A remote schema is looked up by file name in the local directory.
+        # If the reference is a URL, look for a file with the same name in this schema's directory.
         is_remote = any(urlsplit(name)[:2])
         return file_text(path.parent / (posixpath.basename(name) if is_remote else name))
 

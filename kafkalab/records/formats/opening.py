@@ -112,7 +112,9 @@ class FileFormat(SchemaFormat):
 
 
 class RegistryFormat(SchemaFormat):
-    """Decodes each record with the registry schema identified in its header. A subject's latest version is looked up only once."""
+    """Decodes each record by looking up the schema id from its header in the schema registry. A subject's latest version is looked up only
+    once.
+    """
 
     def __init__(self, choice: FormatChoice) -> None:
         super().__init__(choice)

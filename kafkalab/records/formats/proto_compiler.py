@@ -69,7 +69,7 @@ class _ProtocError(Exception):
 
 class Compiled(NamedTuple):
     files: Sequence[FileDescriptorProto]
-    """The descriptors in dependency order, under generated file names."""
+    """The file descriptors, in dependency order. They use the generated file names rather than the original names."""
     missing_imports: Sequence[str]
     is_complete: bool
     """False if the schema compiled only after its services and most of its options were removed."""
@@ -90,7 +90,7 @@ def compile_source(name: str, source: str, find: Finder) -> Compiled:
         try:
             return Compiled(_descriptors(files.copies(is_bare=False)), (), is_complete=True)
         except _ProtocError:
-            pass  # Retry leniently: registries ignore invalid options and services, and allow transitive imports.
+            pass  # Retry with relaxed rules, because schema registries ignore invalid options and services and allow transitive imports.
     try:
         return Compiled(_descriptors(files.copies(is_bare=True)), files.missing, is_complete=False)
     except _ProtocError as refusal:
@@ -209,7 +209,7 @@ def _descriptors(sources: tuple[str, ...]) -> Sequence[FileDescriptorProto]:
 def _compiled(sources: tuple[str, ...]) -> bytes | str:
     """Compile the first source file. Return its descriptor set on success, or protoc's error output on failure.
 
-    The result is cached, because the record editor creates a new format object on every input validation.
+    The result is cached, because the record editor creates a new format object every time it validates its input.
     """
     try:
         with tempfile.TemporaryDirectory(prefix="kafkalab-protoc-", ignore_cleanup_errors=True) as folder:

@@ -108,7 +108,8 @@ def _evidence_of_tag(last: tuple[int, int], number: int, wire_type: int) -> floa
     step = number - last[0]
     if step < 0 or (step == 0 and wire_type != last[1]) or wire_type == GROUP_START:
         return -8
-    # Protobuf normally packs repeated numbers into one field, so a repeated tag is good evidence only for strings and messages.
+    # A repeated tag suggests real Protobuf data only if the field is a string or a message. Repeated numbers are normally packed under a
+    # single tag.
     if step == 0:
         return 5 if wire_type == LENGTH else -0.5
     return 5.5 if step == 1 else 3.5 if step <= 4 else 1 if number < 200 else -4

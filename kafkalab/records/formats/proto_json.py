@@ -24,15 +24,15 @@ from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.schema import brief
 
 VALUES_MAX: Final = 1_000_000
-"""The maximum number of values in a decoded record, including fields that have their default value. Because of defaults, two bytes can
-expand to a message with a thousand fields.
+"""The maximum number of values in a decoded record, including fields that have their default value. Once defaults are filled in, a two-byte
+payload can expand to a message with a thousand fields.
 """
 DEPTH_MAX: Final = 100
 _UNCOUNTED_BYTES_MAX: Final = 16_000
-"""For payloads larger than this, the values are counted first, before the protobuf library allocates memory for them."""
+"""If a payload is larger than this, the number of values in it is checked before the protobuf library allocates memory for them."""
 
 Types = Callable[[str], Any]
-"""Returns an empty message for a full type name, or None if the type is unknown."""
+"""A function that takes a fully qualified type name and returns an empty message of that type, or None if the type is unknown."""
 
 _ANY, _STRUCT, _LIST, _VALUE, _NULL = (f"google.protobuf.{name}" for name in ("Any", "Struct", "ListValue", "Value", "NullValue"))
 _AS_TEXT: Final = {
@@ -74,7 +74,7 @@ def _content(message: Any, field: Any) -> Any:
 
 
 class JsonConverter:
-    """Converts one record to JSON data. ``problem`` describes the first anomaly found."""
+    """Converts one Protobuf record to JSON data. ``problem`` describes the first issue found during the conversion."""
 
     def __init__(self, types: Types) -> None:
         self._types = types

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 MAP_ENTRY_STAND_IN: Final = "no_standard_descriptor_accessor"
-"""The option that replaces ``map_entry`` in the source. Schema registries represent maps as messages with the ``map_entry`` option, but
-protoc rejects that option. The replacement has no effect on the encoding.
+"""A substitute for the ``map_entry`` option. Schema registries represent maps as messages with that option, but protoc rejects it in source
+files. The substitute has no effect on the encoding.
 """
 
 _TOKEN: Final = re.compile(r"""//[^\n]*|/\*.*?(?:\*/|\Z)|("(?:[^"\\\n]|\\.)*+"?|'(?:[^'\\\n]|\\.)*+'?|[\w.]+|\S)""", re.DOTALL)
@@ -134,7 +134,7 @@ class ProtoSource:
     def _tokens_to_remove(self, files: Mapping[str, str]) -> dict[int, str]:
         """Select the tokens to remove: services, irrelevant options, and extensions that may depend on a missing import.
 
-        Returns a mapping from each token index to an empty replacement string.
+        Returns a dict that maps the index of each token to remove to an empty string.
         """
         lacks_imports = any(name not in files for name in self.imports)
         dropped: list[int] = []

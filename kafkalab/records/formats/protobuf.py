@@ -82,7 +82,9 @@ class ProtobufSchema(Schema):
     def __init__(
         self, pool: _TypePool, roots: Sequence[FileDescriptorProto], elsewhere: Callable[[str], Message | None] | None = None
     ) -> None:
-        """``roots`` holds the files whose messages the user can select. ``elsewhere`` resolves ``Any`` types that are not in the pool."""
+        """``roots`` lists the files from which the user can select a message type. ``elsewhere`` is called to resolve the type of an
+        ``Any`` field if the type is not in the pool.
+        """
         self._pool, self._elsewhere = pool, elsewhere
         self._indexes = {
             name: indexes
@@ -166,12 +168,12 @@ def _compiled_file(path: Path) -> Sequence[FileDescriptorProto]:
             places.append(path.parent / imported.name)
         return next((file_text(place, "replace") for place in places if os.path.isfile(place)), None)
 
-    # Characters outside ASCII occur only in comments and options, so their encoding does not matter.
+    # Tolerate text decoding errors, because non-ASCII characters can occur only in comments and options.
     return compile_schema(path.name, file_text(path, "replace"), find)
 
 
 def _roots(files: Sequence[FileDescriptorProto]) -> list[FileDescriptorProto]:
-    """Return the files whose messages the user can select. This is normally just the last file.
+    """Return the files from which the user can select a message type. This is normally just the last file.
 
     If the last file only re-exports its imports, return those imports instead. Confluent uses such wrapper files to refer to another
     subject.

@@ -58,7 +58,7 @@ SCHEMALESS_FORMATS: Final = {
 
 
 def recognise(content: bytes) -> Decoded:
-    """Detect the format; never fails. Binary formats are tried only if :func:`guess` falls back to hex."""
+    """Detect the format of the bytes. This function never fails. It tries the binary formats only if :func:`guess` falls back to hex."""
     guessed = guess(content)
     if guessed.choice.kind is not FormatKind.HEX:
         return guessed

@@ -164,8 +164,8 @@ class SchemaRegistry:
         try:
             return ask(subject)
         except _NotFound:
-            # Retry without the subject name. Some registries search only the given subject for the id, but a topic can also hold records
-            # that were written under other subjects.
+            # Retry without the subject name. Some registries find a schema id only if it belongs to the given subject, but a topic can also
+            # hold records whose schemas belong to other subjects.
             if subject == _context(subject):
                 raise
             return ask(_context(subject))
@@ -185,7 +185,9 @@ class SchemaRegistry:
         return next(map(_context, subjects), "")
 
     def _references(self, entry: dict[str, Any], context: str) -> dict[str, str]:
-        """Return the source of each referenced schema, keyed by name. An unqualified reference uses the context of the referring schema."""
+        """Return the source of each referenced schema, keyed by name. A reference without a context prefix is resolved in the same registry
+        context as the schema that contains it.
+        """
         references: dict[str, str] = {}
         waiting = deque((reference, context) for reference in entry.get("references") or ())
         deadline_s, characters = time.monotonic() + REFERENCES_TIMEOUT_S, 0

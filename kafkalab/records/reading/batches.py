@@ -30,7 +30,9 @@ from kafkalab.records.search.screens import Screen, survivors
 from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
 
 _OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
-"""Base offset, length, attributes, last offset delta, largest timestamp, producer id and record count of a batch."""
+"""Unpacks these fields from a batch header: base offset, length, attributes, last offset delta, max timestamp, producer id and record
+count.
+"""
 GROUP_BYTES: Final = 512 << 10
 """The target size, before decompression, of a group of batches that are searched together. Grouping saves time, because starting a search
 costs as much as scanning about a hundred small records.
@@ -42,7 +44,7 @@ at a time.
 
 
 class Fetched(NamedTuple):
-    """Consecutive batches of a partition; the last may be truncated."""
+    """Consecutive record batches fetched from a partition. The last batch may be truncated."""
 
     data: bytes
     aborted: Sequence[tuple[int, int]] | None = ()
@@ -54,7 +56,9 @@ _CandidateBatch = tuple[int, Standing, list[int] | None]
 positions of the records that may match, if they are already known.
 """
 _Selected = tuple[Batch, bytes, list[int]]
-"""A batch, the bytes that contain its records, and the start positions of the records to parse."""
+"""A batch selected for parsing. The tuple holds the batch, the buffer that contains its records, and the start position of each record to
+parse.
+"""
 
 
 class _LargeGroup(Exception):

@@ -26,7 +26,9 @@ _log = logging.getLogger(__name__)
 ROWS_MAX: Final = 5_000_000
 SPOOL_BYTES_MAX: Final = 1 << 30
 BYTES_PER_WANTED_ROW: Final = 100_000
-"""The byte budget per requested row. When the UI asks for more rows, reading stops early if the total budget for those rows is used up."""
+"""The number of bytes that may be read for each row that the UI requests. Reading stops early once the combined limit for the requested
+rows is reached.
+"""
 REPORT_INTERVAL_S: Final = 0.05
 TAIL_INTERVAL_S: Final = 0.25
 TAIL_ROWS_MAX: Final = 500
@@ -49,7 +51,7 @@ class Listing:
         self._rows, self._tail_rows = Spool(), Spool()
         self._scan: Scan | None = None
         self._ends: dict[int, int | None] = {}
-        """The next offset to read from each partition in live mode. None if the partition has not had a leader yet."""
+        """The next offset to read from each partition in live mode. The offset is None if no leader has been seen for the partition yet."""
         self._unlisted: dict[int, str] = {}
         self._unfollowed: dict[int, str] = {}
         self._wanted_rows = self._wanted_bytes = self._tail_passed = self._left_out = 0

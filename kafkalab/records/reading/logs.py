@@ -35,14 +35,14 @@ OVER_QUOTA: Final = translatable("The next batch could not be fetched because th
 
 
 class OutOfRange(Exception):
-    """The offset is no longer in the log, which now starts at ``start_offset``."""
+    """Raised when the requested offset has been deleted from the log. ``start_offset`` is the current log start offset."""
 
     def __init__(self, start_offset: int) -> None:
         self.start_offset = start_offset
 
 
 class PartitionUnavailable(ClientError):
-    """A partition cannot be read, though other partitions may still be readable."""
+    """Raised when one partition cannot be read. Other partitions may still be readable."""
 
     @classmethod
     def damaged(cls, offset: int) -> PartitionUnavailable:
@@ -60,7 +60,7 @@ class _NoSuchPartition(BrokerError):
 
 
 class Logs(Protocol):
-    """The partitions of one topic. All methods block, and may raise :class:`ClientError`."""
+    """An interface for reading a topic's partitions. All methods block, and may raise :class:`ClientError`."""
 
     topic: str
 
@@ -82,7 +82,7 @@ class FetchedLogs:
     """Fetches a topic's batches from the brokers. It does not join a consumer group or commit offsets.
 
     :param on_wait: called with the reason when a failed attempt is retried, and with "" when the wait is over.
-    :param topic_id: the expected topic id, as text. Defaults to the id seen in the first request.
+    :param topic_id: the expected topic id, as a string. Defaults to the id that the broker returns for the first request.
     """
 
     def __init__(
@@ -124,7 +124,7 @@ class FetchedLogs:
                     bytes(result.records), [(aborted.first_offset, aborted.producer_id) for aborted in result.aborted_transactions or ()]
                 )
             if offset >= result.high_watermark:
-                # A new leader's high watermark may lag behind its predecessor's for a moment.
+                # A new leader's high watermark may briefly be lower than the previous leader's.
                 raise BrokerError(Errors.OFFSET_NOT_AVAILABLE, f"{self.topic}-{partition}")
             return Fetched(bytes(self._fetch(partition, offset, size_bytes, read_committed=False).records or b""), None)
 

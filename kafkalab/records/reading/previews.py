@@ -1,4 +1,4 @@
-"""Truncates records for table rows and the detail pane, so that the UI's work does not depend on record size."""
+"""Truncates records for display in the table and the detail pane, so that large records do not slow down the UI."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def _cell(text: str, field: str, marks: Marks) -> ShownCell:
     is_json = data.startswith((b"{", b"["))
     if is_json:
         data = unescaped(data)
-    # Keep line breaks in keys and headers, because two keys or headers may differ only by a line break. The UI displays line breaks in
+    # Keep line breaks in keys and headers. Without them, two different keys or headers could look identical. The UI displays line breaks in
     # escaped form.
     fold = partial(_BREAKS.sub, " ") if is_json or field == "value" else str
     start, end = next((match.span() for pattern in patterns if (match := pattern.search(data))), (0, 0))

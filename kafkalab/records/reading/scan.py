@@ -24,7 +24,9 @@ long search.
 MISSES_PER_STEP: Final = 500
 
 Step = tuple[int, "PartitionScan", int, ListedRecord | None]
-"""A scan step: the timestamp reached, the partition scan, the number of offsets scanned, and the matching record, if any."""
+"""The result of one step in a partition scan. The tuple holds the timestamp reached, the scan object, the number of offsets scanned, and
+the matching record, if any.
+"""
 
 
 class PartitionScan:
@@ -37,7 +39,7 @@ class PartitionScan:
         self.passed = 0
         self.size_bytes = 0
         self.compacted = 0
-        """The number of offsets in the fetched ranges that have no record."""
+        """The number of scanned offsets that had no record, for example because of compaction."""
         self.deleted = 0
         """The number of offsets deleted from the log since the scan started."""
         self.problem = ""

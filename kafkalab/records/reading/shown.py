@@ -11,7 +11,9 @@ TEXT_CHARACTERS: Final = 20_000
 
 
 class ShownCell(NamedTuple):
-    """The single-line text of a table cell, split around the part that matched the filter."""
+    """The text of a table cell, on a single line. It is split into the part that matched the search filter and the parts before and after
+    it.
+    """
 
     before: str
     match: str = ""
@@ -41,7 +43,7 @@ class JsonNode(NamedTuple):
 
 
 class Content(NamedTuple):
-    """A key or value. Text longer than TEXT_CHARACTERS is truncated."""
+    """A record's key or value, prepared for display. Text longer than TEXT_CHARACTERS is truncated."""
 
     label: str
     problem: str

@@ -19,7 +19,7 @@ class Batch(NamedTuple):
 
 
 class Located(NamedTuple):
-    """The records of consecutive batches, decompressed."""
+    """The decompressed records from consecutive batches, together with their byte positions."""
 
     payload: bytes
     starts: list[int]
@@ -77,7 +77,9 @@ class Columns:
 
     @cached_property
     def _layout(self) -> list[Sequence[int]]:
-        """Return the field positions and sizes of all records, as one sequence for each value that :func:`_locate_fields` returns."""
+        """Return the results of :func:`_locate_fields` for all records, arranged in columns. Each column holds one position or size per
+        record.
+        """
         payload, starts, _ = self.located
         if len(starts) < ARRAY_RECORDS_MIN:
             return list(zip(*[_locate_fields(payload, at, read_varint) for at in starts], strict=True)) or [()] * 6
@@ -93,8 +95,8 @@ def _locate_fields(payload: bytes, at: Any, read: Callable[[bytes, Any, int], tu
 
     ``at`` is the record's position. It can also be an array of record positions, in which case each result is an array too.
     """
-    _, at = read(payload, at + 1, VARLONG_BYTES_MAX)  # timestamp delta, after the attributes
-    _, at = read(payload, at, VARINT_BYTES_MAX)  # offset delta
+    _, at = read(payload, at + 1, VARLONG_BYTES_MAX)  # Skip the attributes and the timestamp delta.
+    _, at = read(payload, at, VARINT_BYTES_MAX)  # Skip the offset delta.
     key_length, key_at = read(payload, at, VARINT_BYTES_MAX)
     key_size = key_length * (key_length > 0)
     value_length, value_at = read(payload, key_at + key_size, VARINT_BYTES_MAX)

@@ -1,6 +1,6 @@
 """Compares a record field with the right-hand side of a condition, using numeric, time or text comparison as appropriate.
 
-Times and durations are counted in nanoseconds, the finest unit that records use.
+Times and durations are represented in nanoseconds, which is the highest precision found in record data.
 """
 
 from __future__ import annotations
@@ -21,7 +21,9 @@ from kafkalab.records.times import TimeError, parse_duration, parse_time
 
 Order = Callable[[Any, Any], bool]
 Measure = Callable[[Any], int | Decimal | None]
-"""Converts data to one kind of comparable value, such as a number or a time. Returns None if the data is not of that kind."""
+"""A function that converts a field's value to a type that can be compared, such as a number or a time. It returns None if the value cannot
+be converted.
+"""
 
 _NS_PER_S: Final = 10**9
 _NS_PER_MS: Final = 10**6
@@ -38,7 +40,7 @@ _SECONDS: Final = re.compile(r"(\d{1,12}(?:\.\d{1,9})?)s")
 
 
 class Literal:
-    """The right side of ``=``, ``<``, ``<=``, ``>`` or ``>=``.
+    """The literal on the right-hand side of ``=``, ``<``, ``<=``, ``>`` or ``>=`` in a search filter.
 
     :raises FilterError: when the text looks like a number or a time but is invalid.
     """
@@ -149,7 +151,9 @@ def _seconds(moment: datetime) -> int:
 
 
 def _epoch(number: int | Decimal) -> int | None:
-    """Infer a timestamp's unit (s, ms, µs or ns) from its magnitude. Works for the years 1973 to 5138."""
+    """Convert a Unix timestamp to nanoseconds, inferring its unit (s, ms, µs or ns) from its magnitude. This works for the years 1973 to
+    5138.
+    """
     for unit_ns in (_NS_PER_S, _NS_PER_MS, 1000, 1):
         if 10**17 // unit_ns <= number < 10**20 // unit_ns:
             return int(number * unit_ns)

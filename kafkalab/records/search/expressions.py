@@ -73,7 +73,7 @@ def _may_grow(tree: dict[str, Any]) -> bool:
 
 
 def _without_floats(data: Any) -> Any:
-    """Replace floats decoded from binary formats with exact numbers that match their displayed digits."""
+    """Convert the floats in decoded binary data to exact decimals that have the same digits as the displayed values."""
     if isinstance(data, dict):
         return {name: _without_floats(member) for name, member in data.items()}
     if isinstance(data, list):
@@ -95,7 +95,7 @@ def _array(data: Any) -> list[Any]:
 
 
 def _ordering(pick: Callable[..., Any], data: Any, by: Any = None) -> Any:
-    """Order numbers numerically, including quoted numbers."""
+    """Sort an array, or select its minimum or maximum. Numbers are compared by value, even if they are stored as strings."""
     keys = _array(data) if by is None else [by.visit(by.expression, item) for item in _array(data)]
     numbers = list(map(number_in, keys))
     if None not in numbers:

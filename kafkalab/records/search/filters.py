@@ -34,9 +34,7 @@ from kafkalab.records.times import TimeError, parse_time
 _ORDERS: Final = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 _ESCAPE: Final = re.compile(rb"\\\\|((?:\\u[0-9a-fA-F]{4})+)")
 _MAY_MATCH_ESCAPED: Final = re.compile(r"""[^ -~]|[.<>&='"`]|\[[:^]|\[[^]]*\+|\\[DPSWpx+]""")
-"""Some JSON writers store certain characters as Unicode escapes. This pattern detects regular expressions that could match such
-characters.
-"""
+"""Detects regular expressions that could match a character that some JSON serializers write as a Unicode escape."""
 _PLAIN_PATH: Final = re.compile(r"(\w*)(?:\.[\w-]+|\[(?:-?\d+|\*)?\])*")
 """Matches a JMESPath expression that only selects a field. Function calls are excluded, because they can produce text that is not in the
 record.
@@ -92,10 +90,10 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
 
 
 def _with_binary_formats(sieve: Sieve, names: list[str]) -> Sieve | None:
-    """Extend the raw byte scan for a JSON field, so that it also finds possible matches in auto-detected binary formats. A filter can refer
-    to fields in those formats too.
+    """Extend the raw byte scan for a field to cover auto-detected binary formats as well as JSON. A filter can refer to fields in those
+    formats too.
     """
-    # Schemaless Protobuf fields are named by number, and the numbers do not appear as text in the bytes.
+    # Without a schema, Protobuf fields are identified by their numbers. Those numbers do not appear as text in the raw bytes.
     if not names or names[-1].lstrip("-").isdigit():
         return None
     name = names[-1].encode(errors="replace")
@@ -136,7 +134,7 @@ def _contains(field: str, text: str, fields: Fields) -> Filter:
     if any(not letter.isascii() and letter.lower() != letter.upper() for letter in text):
         return _matches(field, "(?i)" + _escaped(text), fields)
     needles, binary = {spelling.lower() for spelling in sieves.spellings(text)}, _binary_forms(text)
-    # Two hex digits alone are more likely a number or a word than binary data.
+    # Do not interpret a two-character search term as hex. It is more likely to be a number or a word.
     piece = _hex_bytes(text.lower()) if len(text) > 2 else b""
 
     def fits(content: bytes | None) -> bool:
@@ -166,7 +164,7 @@ def _matches(field: str, expression: str, fields: Fields) -> Filter:
             pattern.search(content) or (sees_escapes and b"\\u" in content and pattern.search(unescaped(content)))
         )
 
-    # Remove anchors, because within a batch the field is surrounded by other bytes.
+    # Remove the regex anchors before scanning a whole batch, because there the field is surrounded by other bytes.
     loose = re.sub(r"^(\(\?i\))?\^(?![*+?{])|(?<!\\)\$$", r"\1", expression)
     sieve = None
     if _is_whole(field) and not re.search(r"\\\[\^|(?<!\[)\^|\$|\\[AbBzQ]", loose):
@@ -210,7 +208,7 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
 
 
 def _may_show_binary(text: str) -> bool:
-    """Whether this text could appear in auto-decoded MessagePack, Protobuf or an Avro container."""
+    """Whether this text could appear in the decoded form of an auto-detected binary value (MessagePack, Protobuf or an Avro container)."""
     try:
         return text.startswith(("{", "[")) and write_json(read_json(text)) == text
     except JsonError:
@@ -252,7 +250,7 @@ def _hex_bytes(text: str) -> bytes:
 
 
 def _binary_forms(text: str) -> set[bytes]:
-    """Return the byte sequences that format auto-detection would display as this text, either as an integer or as hex."""
+    """Return the raw byte values that would be displayed as this text if they were auto-detected as an integer or as hex."""
     forms = {form} if (form := _hex_bytes(text)) and guess(form).text == text else set()
     if re.fullmatch(r"0|-?[1-9][0-9]{0,18}", text):
         number = int(text)

@@ -1,4 +1,4 @@
-"""Extracts one member from many JSON objects. The other members are validated but not deserialized."""
+"""Extracts a single field from each of many JSON objects. The other fields are validated but not deserialized."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class MemberReader:
         self._decode = msgspec.json.Decoder[Any](holder, float_hook=Number).decode
 
     def read(self, contents: Sequence[bytes]) -> list[Any]:
-        """Return the member's value from each object. The result is None for objects that do not have the member."""
+        """Return the field's value from each JSON object, or None for an object that does not have the field."""
         with suppress(ValueError, ArithmeticError, RecursionError):
             # Use the fast path only for valid UTF-8 without leading whitespace. On other input, msgspec is more lenient than the per-record
             # filter, so the two could give different results.

@@ -24,7 +24,7 @@ Verdict = tuple[int, int]
 """The result of a quick search check, as two bit masks. The first marks the records that definitely match, and the second marks the records
 that definitely do not. Unmarked records must be tested individually.
 
-The lowest bit of byte n represents record n, and -1 means all records.
+Each mask uses one byte per record: the lowest bit of byte n is the flag for record n. A mask of -1 marks all records.
 """
 Screen = Callable[[Columns], Verdict]
 
@@ -70,8 +70,8 @@ def of_number(field: str, holds: Order, limit: int | Decimal) -> Screen:
         return UNKNOWN if first <= limit <= last else HOLDS if holds(first, limit) else FAILS
 
     def by_timestamps(columns: Columns) -> Verdict:
-        # Use the batch headers if all timestamps are below the limit. A header stores only the maximum timestamp, and some old producers
-        # leave it at -1.
+        # If the batch headers show that every timestamp is below the value in the filter, the records need not be read. A header stores
+        # only the maximum timestamp, and some old producers leave it at -1.
         if all(0 <= header.max_timestamp < limit for header, _ in columns.batches):
             return HOLDS if holds(0, limit) else FAILS
         return _verdict_from_flags(map(holds, columns.timestamps(), repeat(limit)))
@@ -112,7 +112,8 @@ def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
 def of_null(side: str) -> Screen:
     def screen(columns: Columns) -> Verdict:
         contents = columns.contents(side)
-        # Leave records that contain the text "null" undecided, because the format determines whether that text is a null value.
+        # Records that contain the text "null" must be tested individually, because whether that text means a null value depends on the
+        # format.
         return _mask([content is None for content in contents]), _mask(
             [content is not None and content.strip() != b"null" for content in contents]
         )
@@ -158,8 +159,8 @@ def of_sieve(sieve: Sieve) -> Screen:
 
 
 def unless_framed(screen: Screen, sides: Iterable[str]) -> Screen:
-    """Wrap a quick search check so that it makes no decision about records in the schema registry wire format. Their bytes differ from the
-    displayed text, so they must be decoded first.
+    """Wrap a quick search check so that it neither accepts nor rejects records in the schema registry wire format. Their bytes differ from
+    the displayed text, so they must be decoded first.
     """
 
     def guarded(columns: Columns) -> Verdict:

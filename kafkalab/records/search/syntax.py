@@ -62,7 +62,7 @@ class Comparison:
 @dataclass(frozen=True, slots=True)
 class Junction:
     kind: str
-    """all_of, any_of or none_of."""
+    """How the conditions are combined: all_of, any_of or none_of."""
     parts: tuple[Comparison | Junction, ...]
 
 
@@ -92,15 +92,15 @@ def quote(text: str) -> str:
 
 
 def member_path(path: str, name: str | int) -> str:
-    """Extend a path with an object member or array element."""
+    """Append an object key or an array index to a field path."""
     if isinstance(name, int):
         return f"{path}[{name}]"
     return f"{path}.{name}" if re.fullmatch(r"[\w-]+", name) else f"{path}.{quote(name)}"
 
 
 def begun_field(text: str) -> str:
-    """Return the partially typed field name at the end of an incomplete filter, provided that the syntax allows a field name at that
-    position.
+    """Return the partially typed field name at the end of an incomplete filter. Trailing text counts as a field name only if the filter
+    syntax allows one there.
     """
     if len(text) > LENGTH_MAX or re.search("[\"']", re.sub(rf"{QUOTED}|'[^']*'", "", text)):
         return ""

@@ -1,1 +1,1 @@
-"""Writing records: drafts, templates, and the producer that sends them."""
+"""Builds records from user input and templates, and produces them to a topic."""

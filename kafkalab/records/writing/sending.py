@@ -50,7 +50,7 @@ class Sending:
     def run(self, client: KafkaClient, progress: Callable[[int], None] = lambda count: None) -> None:
         """Block until all records are acknowledged. After a ``ClientError``, call this again to resume without gaps or duplicates.
 
-        :raises ValueError: re-raised from the stream, after the preceding records are written.
+        :raises ValueError: if the record stream raises it. The records that came before the error are written first.
         """
         producer = self.producer
         producer.flush(client)

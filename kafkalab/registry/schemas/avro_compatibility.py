@@ -29,7 +29,7 @@ _RESULTS: Final = {
 
 
 class _Record(RecordSchema):
-    """A record that indexes its fields once. The base class rebuilds the index for every lookup."""
+    """An Avro record schema that caches its index of fields by name. The base class rebuilds the index for every lookup."""
 
     @cached_property
     def fields_dict(self) -> dict[str, Field]:
@@ -37,7 +37,7 @@ class _Record(RecordSchema):
 
 
 def build_schema(root: Any, definitions: list[dict[str, Any]]) -> Schema:
-    """Build the library's representation of a valid schema. ``root`` and ``definitions`` must refer to named types by full name."""
+    """Convert a valid schema to the Avro library's schema object. ``root`` and ``definitions`` must refer to named types by full name."""
     names = Names(validate_names=False)
     records = []
     for definition in definitions:
@@ -90,7 +90,9 @@ class _Checker(ReaderWriterCompatibilityChecker):
     def get_compatibility(
         self, reader: Schema, writer: Schema, reference_token: str = "/", location: list[str] | None = None
     ) -> SchemaCompatibilityResult:
-        """Return only whether the types are compatible. The library's list of details can grow exponentially when types are reused."""
+        """Return whether the types are compatible, without listing the reasons. The Avro library's list of reasons can grow exponentially
+        when types are reused.
+        """
         return _RESULTS[self.reads(reader, writer)]
 
     def reads(self, reader: Schema, writer: Schema) -> bool:
@@ -101,14 +103,16 @@ class _Checker(ReaderWriterCompatibilityChecker):
         if pair not in self._verdicts:
             # Check for missing fields here, because the library takes quadratic time to list them.
             is_incomplete = isinstance(reader, RecordSchema) and isinstance(writer, RecordSchema) and bool(_missing_fields(reader, writer))
-            # Store a provisional result, which is used if a recursive type leads back to this pair.
+            # Store a provisional result, in case a recursive schema causes the same two types to be compared again.
             self._verdicts[pair] = not is_incomplete
             if not is_incomplete:
                 self._verdicts[pair] = self.calculate_compatibility(reader, writer, []).compatibility is SchemaCompatibilityType.compatible
         return self._verdicts[pair]
 
     def explain(self, reader: Schema, writer: Schema, path: str) -> None:
-        """Report why the reader cannot read the writer's data. A type that is used in several places is reported once."""
+        """Report why the reader's schema cannot read data written with the writer's schema. A type that is used in several places is
+        reported only once.
+        """
         if self.reads(reader, writer) or (id(reader), id(writer)) in self._explained:
             return
         self._explained.add((id(reader), id(writer)))

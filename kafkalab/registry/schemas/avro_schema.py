@@ -30,7 +30,7 @@ class AvroSchema(ParsedSchema):
     schema_type = SchemaType.AVRO
 
     def __init__(self, document: Any, definitions: Mapping[str, dict[str, Any]]) -> None:
-        """``definitions`` holds the named types of the document and of its references, keyed by full name."""
+        """``definitions`` holds the named types defined in this schema and in the schemas that it references, keyed by full name."""
         self._document, self._definitions = document, definitions
         referenced = definitions.keys() - definitions_in(document).keys()
         self.canonical = _Writer(definitions, referenced).text(document)
@@ -58,8 +58,8 @@ def parse(text: str, references: Mapping[str, str]) -> AvroSchema:
     for referenced in references.values():
         for name, definition in definitions_in(read_document(referenced)).items():
             definitions.setdefault(name, definition)
-    # Reuse the record decoder's schema parser to check the structure and resolve names. The writer then enforces the remaining rules, which
-    # decoding does not need.
+    # Reuse the record decoder's schema parser to check the structure and resolve names. It skips the rules that do not matter for decoding,
+    # so _Writer enforces those afterwards.
     parse_schema(text, references.values, translatable("Define it, or add a reference to the schema that defines it."))
     return AvroSchema(document, definitions)
 

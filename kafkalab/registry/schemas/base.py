@@ -10,7 +10,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.registry.schemas.comparison import Comparison
 
 SCHEMA_CHARACTERS_MAX: Final = 1_000_000
-"""The size limit for one schema. A larger schema would not fit in a record of Kafka's default maximum size."""
+"""The maximum length of one schema. A record that held a larger schema would exceed Kafka's default size limit."""
 
 
 class SchemaType(StrEnum):
@@ -22,7 +22,7 @@ class SchemaType(StrEnum):
 
 
 class InvalidSchema(ValueError):
-    """A schema cannot be accepted. The message contains only the reason, and is shown to the user."""
+    """Raised when a schema is rejected. The message contains only the reason, and is shown to the user."""
 
 
 def nested_too_deeply() -> InvalidSchema:
@@ -30,8 +30,8 @@ def nested_too_deeply() -> InvalidSchema:
 
 
 def name_too_long(limit: int) -> InvalidSchema:
-    """Return the error for a name that is too long. A name is repeated for every element nested inside it, so a very long name could
-    exhaust memory.
+    """Return the error for a name that is too long. An element's name is part of the full name of everything nested inside it, so a very
+    long name could exhaust memory.
     """
     return InvalidSchema(translatable("A name in the schema exceeds {limit:,} characters.").format(limit=limit))
 
@@ -42,14 +42,16 @@ class ParsedSchema(ABC):
     schema_type: ClassVar[SchemaType]
 
     canonical: str
-    """The text to store and return. It does not depend on the whitespace and comments of the original."""
+    """The canonical schema text, which the registry stores and returns. Whitespace and comments in the original text do not affect it."""
     normalized: str
     """Like ``canonical``, but also independent of element order wherever the order is not significant. Used for ``normalize=true``."""
 
     def formatted(self, format_name: str) -> str:
-        """Return the schema for the ``format`` parameter of the REST API. An unknown format selects the canonical text."""
+        """Return the schema text in the format requested by the REST API's ``format`` parameter. If the format is unknown, return the
+        canonical text.
+        """
         return self.canonical
 
     @abstractmethod
     def check_reads(self, writer: Self, comparison: Comparison) -> None:
-        """Report to ``comparison`` each reason why this schema cannot read data that was written with ``writer``."""
+        """Check whether this schema can read data written with the ``writer`` schema, and report each incompatibility to ``comparison``."""

@@ -15,9 +15,9 @@ _VALUE_CHARACTERS_MAX: Final = 200
 
 class Direction(StrEnum):
     BACKWARD = "BACKWARD"
-    """The new schema reads data that was written with the old schema."""
+    """The new schema must be able to read data that was written with the old schema."""
     FORWARD = "FORWARD"
-    """The old schema reads data that was written with the new schema."""
+    """The old schema must be able to read data that was written with the new schema."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +43,7 @@ class TooComplex(Exception):
 
 
 class Comparison:
-    """The state of one check of a reader's schema against a writer's schema."""
+    """Holds the state of a compatibility check between a reader's schema and a writer's schema."""
 
     def __init__(self, direction: Direction, version: int) -> None:
         self._direction, self._version = direction, version
@@ -51,7 +51,7 @@ class Comparison:
         self.incompatibilities: list[Incompatibility] = []
 
     def step(self, count: int = 1) -> None:
-        """Count work towards the limit.
+        """Count the work done toward the comparison's step limit.
 
         :raises TooComplex: if the limit is exceeded.
         """

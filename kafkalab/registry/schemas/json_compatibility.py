@@ -1,8 +1,8 @@
 """Checks JSON Schema compatibility: the reader's schema must accept every value that the writer's schema accepts.
 
-Constraints are compared keyword by keyword, so a constraint that is only implied by other keywords counts as new. There are three
-relaxations: a newly required property may have a default, ``oneOf`` is treated like ``anyOf``, and ``format``, ``if`` and the
-``unevaluated`` keywords are not compared.
+Schemas are compared keyword by keyword, so an added constraint counts as new even if other keywords already implied it. The check is
+lenient in three ways. A property may become required if it has a default. ``oneOf`` is treated like ``anyOf``. Finally, ``format``, ``if``
+and the ``unevaluated`` keywords are not compared.
 """
 
 from __future__ import annotations
@@ -68,13 +68,13 @@ class _Checker:
         self._step()
         key = reader, written
         if key not in self._known:
-            # When a recursive schema leads back to this pair, the pair is assumed to be compatible.
+            # If a recursive schema causes the same two subschemas to be compared again, assume that they are compatible.
             self._known[key] = []
             self._known[key] = list(islice(self._compare(reader, written), INCOMPATIBILITIES_MAX))
         return self._known[key]
 
     def _compare(self, reader: Node, written: tuple[Node, ...]) -> Iterator[_Problem]:
-        """Compare one of the reader's constraints with all of the writer's constraints."""
+        """Compare one constraint in the reader's schema with all the constraints in the writer's schema."""
         if len(written) > 1 and any(not self._compare_cached(reader, (node,)) for node in written):
             return
         if choice := next((node for node in written if "anyOf" in node.keywords), None):
@@ -210,7 +210,7 @@ def _merged(nodes: tuple[Node, ...]) -> Node:
 
 
 def _cases(writer: Node) -> list[Node]:
-    """Split a schema by enum value or by type, because each case may be accepted by a different branch of a union."""
+    """Split a schema into one case per enum value or per type, because each case may match a different branch of a union."""
     if "enum" in writer.keywords:
         return [Node(writer.keywords | {"enum": [value], "type": writer.types & {type_of(value)}}) for value in writer.keywords["enum"]]
     return [Node(writer.keywords | {"type": frozenset([kind])}) for kind in sorted(writer.types)]

@@ -16,7 +16,7 @@ from kafkalab.registry.schemas.base import InvalidSchema
 
 ALL_TYPES: Final = frozenset(("null", "boolean", "integer", "number", "string", "array", "object"))
 SIZE_LIMITS: Final = {"string": "Length", "array": "Items", "object": "Properties"}
-"""The suffix of the ``min`` and ``max`` keywords for each type that has a size."""
+"""Maps each JSON type that has a size to the suffix of its size keywords, such as "Length" for ``minLength`` and ``maxLength``."""
 _NUMERIC: Final = (
     *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf"),
     *(bound + suffix for suffix in SIZE_LIMITS.values() for bound in ("min", "max")),
@@ -27,7 +27,7 @@ _TYPE_NAMES: Final = {type(None): "null", bool: "boolean", int: "integer", str: 
 
 @dataclass(eq=False, slots=True)
 class Node:
-    """A subschema. A value must satisfy its keywords and all of its parts."""
+    """A subschema in the schema graph. A value is valid if it satisfies this node's ``keywords`` and every node in ``parts``."""
 
     keywords: dict[str, Any] = field(default_factory=dict)
     """The constraints in draft 2020-12 syntax, with nodes in place of subschemas. ``anyOf`` never has sibling keywords."""
@@ -60,8 +60,8 @@ def build_graph(documents: Documents) -> Node:
         text = translatable("The $ref {name} is not in the schema or among its references. The registry never downloads schemas.")
         raise InvalidSchema(text.format(name=brief(error.ref or getattr(error, "anchor", "")))) from None
     except (TypeError, AttributeError, LookupError, ValueError, ArithmeticError):
-        # Invalid keywords can reach this point: meta-schema validation does not cover every possible target of a $ref, and it is abandoned
-        # for very large schemas.
+        # A keyword may still be invalid at this point. Meta-schema validation does not cover everything that a $ref can point to, and it is
+        # cut short for very large schemas.
         raise InvalidSchema(translatable("a keyword in this schema or a referenced schema has an invalid value")) from None
 
 
@@ -116,7 +116,7 @@ class _Builder:
             if keyword in schema:
                 target = resolver.lookup(schema[keyword])
                 node.parts.append(self._node(target.contents, target.resolver))
-        # These keywords are not compared, but their references must resolve.
+        # The compatibility check ignores these keywords, but any references inside them must still be valid.
         for keyword in ("if", "then", "else", "unevaluatedProperties", "unevaluatedItems"):
             if isinstance(schema.get(keyword), dict):
                 child(schema[keyword])
@@ -126,7 +126,7 @@ def _plain_keywords(schema: dict[str, Any]) -> dict[str, Any]:
     """Return the constraints that contain no subschemas."""
     keywords = {keyword: value for keyword, value in schema.items() if isinstance(value, _VALUE_TYPES.get(keyword, ()))}
     for inclusive, exclusive in (("minimum", "exclusiveMinimum"), ("maximum", "exclusiveMaximum")):
-        # In draft 4, the exclusive keyword is a flag that modifies the inclusive keyword.
+        # In draft 4, exclusiveMinimum and exclusiveMaximum are booleans that change the meaning of minimum and maximum.
         if isinstance(keywords.get(exclusive), bool) and keywords.pop(exclusive) and inclusive in keywords:
             keywords[exclusive] = keywords.pop(inclusive)
     if "const" in schema:

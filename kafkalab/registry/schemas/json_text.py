@@ -1,4 +1,4 @@
-"""Reads the JSON documents in which Avro schemas and JSON schemas are written."""
+"""Parses the JSON text of Avro schemas and JSON schemas."""
 
 from __future__ import annotations
 

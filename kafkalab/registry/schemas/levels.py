@@ -1,4 +1,4 @@
-"""Compatibility levels, and the check of a new schema against the earlier versions of its subject."""
+"""Defines the compatibility levels, and checks a new schema against the subject's earlier versions."""
 
 from __future__ import annotations
 
@@ -34,8 +34,8 @@ def check_compatibility(level: CompatibilityLevel, new: ParsedSchema, earlier: I
     """Find the newest version that is incompatible with the new schema, and return the incompatibilities. Return an empty list if the
     schema is compatible.
 
-    :param earlier: the earlier versions and their schemas, newest first. Only the versions that the compatibility level requires are
-        consumed.
+    :param earlier: the earlier versions and their schemas, newest first. Iteration stops after the versions that the compatibility level
+        requires.
     """
     if level is CompatibilityLevel.NONE:
         return []

@@ -1,4 +1,4 @@
-"""Selects the parser for a schema. The libraries of each schema language are imported on first use."""
+"""Selects the parser for a schema. The libraries for each schema language are imported on first use."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _MODULES: Final = {SchemaType.AVRO: "avro_schema", SchemaType.JSON: "json_schema
 
 
 def parse_schema(schema_type: str, text: str, references: Mapping[str, str] | None = None) -> ParsedSchema:
-    """Parse and validate a schema. Nothing that the schema names is fetched from the network or read from a file.
+    """Parse and validate a schema. References in the schema never cause network or file access.
 
     :param text: the schema. A Protobuf schema is either ``.proto`` source or a base64-encoded ``FileDescriptorProto``.
     :param references: the text of every directly or indirectly referenced schema, keyed by the name of the reference.
@@ -56,7 +56,7 @@ def _check_text(text: str) -> None:
 
 
 def display_text(schema_type: str, text: str) -> str:
-    """Lay out a stored schema on multiple lines, for display and for diffs. Text that cannot be parsed is returned unchanged."""
+    """Pretty-print a stored schema for display and for diffs. Text that cannot be parsed is returned unchanged."""
     if schema_type == SchemaType.PROTOBUF:
         return text
     try:

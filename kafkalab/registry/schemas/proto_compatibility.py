@@ -21,7 +21,7 @@ _INTERCHANGEABLE: Final = (
     {"fixed64", "sfixed64"},
 )
 _NEVER_PACKED: Final = ("string", "bytes", "message", "group")
-"""The types whose repeated and singular fields have the same encoding."""
+"""The Protobuf types that are encoded the same way whether or not the field is repeated."""
 
 
 def compare(reader: Sequence[FileDescriptorProto], writer: Sequence[FileDescriptorProto], comparison: Comparison) -> None:

@@ -38,10 +38,10 @@ _VISIBILITY: Final = ("", "local ", "export ")
 def print_file(
     file: FileDescriptorProto, all_files: Sequence[FileDescriptorProto] = (), pool: DescriptorPool | None = None, *, sorts: bool = False
 ) -> str:
-    """Return the source of a file.
+    """Return the ``.proto`` source for a file descriptor.
 
     :param all_files: the file and its imports. If given, type names are shortened where that is unambiguous.
-    :param pool: defines the custom options. Custom options that it does not define are omitted.
+    :param pool: the descriptor pool that defines the custom options. Custom options that are not in the pool are omitted.
     :param sorts: whether to sort imports by name and fields by number.
     :raises InvalidSchema: if the descriptor cannot be expressed as source.
     """
@@ -109,7 +109,8 @@ class _Printer:
         declared = deque(name for name in nested if name not in inline)
         lines: list[str] = []
         for heading, options, fields in self._field_blocks(message, sorts=self._sorts and not groups):
-            # A group also declares a nested message. To preserve the message order, print the preceding messages first.
+            # A Protobuf group also declares a nested message. To preserve the order of nested messages, first print those that come before
+            # the group.
             first_group = min((positions[field.type_name] for field in fields if field.type_name in groups), default=0)
             while declared and positions[declared[0]] < first_group:
                 lines += self._message(nested[declared.popleft()], scope)
@@ -118,7 +119,9 @@ class _Printer:
         return _paragraphs(lines, *(self._message(nested[name], scope) for name in declared), *map(self._enum, message.enum_type))
 
     def _field_blocks(self, message: DescriptorProto, *, sorts: bool) -> Iterator[tuple[str, list[str], list[Field]]]:
-        """Yield the heading, options and fields of each ``oneof`` and ``extend`` block. Any other field is yielded without a heading."""
+        """Yield the opening line, options and fields of each ``oneof`` and ``extend`` block. A field outside these blocks is yielded on its
+        own, with an empty opening line.
+        """
         fields = sorted(message.field, key=lambda field: field.number) if sorts else list(message.field)
         oneofs: dict[int | None, list[Field]] = {}
         for field in fields:

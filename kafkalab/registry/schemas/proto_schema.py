@@ -26,20 +26,24 @@ from kafkalab.registry.schemas.proto_printer import print_file
 
 NAME_CHARACTERS_MAX: Final = 255
 ASSIGNMENTS_MAX: Final = 10_000
-"""The maximum combined number of fields, enum values and options. protoc is slow when it has many duplicates to report."""
+"""The maximum combined number of fields, enum values and options. The limit is needed because protoc is slow to report large numbers of
+duplicates.
+"""
 RANGES_MAX: Final = 500
-"""The limit for reserved and extension ranges. protoc compares all pairs of ranges, and reports every overlap."""
+"""The maximum number of reserved ranges and extension ranges. The limit is needed because protoc compares every pair of ranges and reports
+every overlap.
+"""
 _FILE_NAME: Final = "default"
-"""The file name in a serialized descriptor. Clients replace it with the name of the reference."""
+"""The placeholder file name used in a serialized descriptor. Clients replace it with the name given in the schema reference."""
 _BUILT_IN: Final = ("confluent/", "google/protobuf/", "google/type/")
-"""The prefixes of the imports that serializers do not register."""
+"""The path prefixes of built-in Protobuf imports. Serializers do not register these files in the schema registry."""
 
 
 class ProtobufSchema(ParsedSchema):
     schema_type = SchemaType.PROTOBUF
 
     def __init__(self, text: str, references: Mapping[str, str]) -> None:
-        """Compile ``.proto`` source. The references must be source too."""
+        """Compile ``.proto`` source. The referenced schemas must also be given as source text."""
         source = ProtoSource(text)
         if source.longest_name() > NAME_CHARACTERS_MAX:
             raise name_too_long(NAME_CHARACTERS_MAX)
@@ -63,7 +67,7 @@ class ProtobufSchema(ParsedSchema):
             self.canonical = self.normalized = text
 
     def formatted(self, format_name: str) -> str:
-        """Return ``.proto`` source, or a base64-encoded descriptor for the format ``serialized``."""
+        """Return ``.proto`` source, or a base64-encoded descriptor if the requested format is ``serialized``."""
         return base64.b64encode(self.files[-1].SerializeToString()).decode() if format_name == "serialized" else self.canonical
 
     def check_reads(self, writer: Self, comparison: Comparison) -> None:

@@ -31,14 +31,14 @@ class CommittedLog:
         self.start_offset = start_offset
         self.end_offset = start_offset
         self.by_epoch: dict[int, int] = {}
-        """The end offset committed by each leader, keyed by leader epoch."""
+        """The offset up to which each leader committed the log, keyed by leader epoch."""
         self._bytes = bytearray()
         # For each batch, its exclusive end offset and its end position in the byte buffer.
         self._ends: list[int] = []
         self._positions: list[int] = []
 
     def _position(self, offset: int) -> int | None:
-        """The position of the batch that starts at the offset; None if there is none."""
+        """Return the byte position of the batch that starts at the given offset, or None if no batch starts there."""
         if offset == self.start_offset:
             return 0
         index = bisect_right(self._ends, offset) - 1
@@ -143,7 +143,7 @@ class CompactedLog(CommittedLog):
     """A :class:`CommittedLog` for compacted topics. Replicas compact independently, so records are compared instead of bytes.
 
     A record may be missing if a later record with the same key is committed. A tombstone may be missing if it is old enough. As in Kafka, a
-    deleted key may remain on a replica that was down for longer than the tombstone retention.
+    deleted key may remain on a replica that was down for longer than the tombstone retention period.
 
     :param keeps_tombstones: whether tombstones are retained so long that none can expire during a simulation run.
     """

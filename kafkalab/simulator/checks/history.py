@@ -1,8 +1,8 @@
 """Records what clients did and observed, and checks whether a correct cluster could have produced that history.
 
-This follows Jepsen's Kafka workload. Every value is sent once by the application, so that it can be recognised wherever
-it appears. The outcome of a send after a timeout or a lost connection is *unknown*, never *failed*. The module does not
-depend on the simulator: histories of live clients are checked in the same way.
+The checks follow Jepsen's Kafka workload. The application sends each value only once, so a value can be identified wherever it appears. If
+a send times out or loses its connection, its outcome is *unknown*, never *failed*. This module does not depend on the simulator, so it can
+also check histories from live clients.
 
 Anomalies:
 
@@ -28,9 +28,9 @@ not copied            the copier's offsets went past a record             never
 open transaction      read before its producer asked for the commit       never
 ====================  ==================================================  ===================================
 
-Records may legitimately disappear in known cases: before a log's start offset (retention, DeleteRecords); in a
-compacted log when a later record has the same key, and tombstones; and after an unclean leader election. In that last
-case the same offset may hold a different value later, but never in the same leader epoch.
+Records may legitimately disappear in three ways. Retention and DeleteRecords remove the records below the log start offset. Compaction
+removes tombstones, and records that are superseded by a later record with the same key. Finally, an unclean leader election can lose
+records. Their offsets may then be reused for different values, but never within the same leader epoch.
 """
 
 from __future__ import annotations
@@ -94,7 +94,7 @@ class Poll(NamedTuple):
     tp: TopicPartition
     at_ms: float
     records: tuple[tuple[int, bytes], ...]
-    """(offset, value) of each record."""
+    """An (offset, value) pair for each record."""
     epochs: tuple[int, ...] = ()
     """The leader epochs of the records; empty if they were not recorded."""
 
@@ -112,7 +112,7 @@ class Commit(NamedTuple):
 
 
 class CommitRead(NamedTuple):
-    """A group's committed offset as returned to a member; -1 if there was none."""
+    """The result of a member fetching its group's committed offset. The offset is -1 if none had been committed."""
 
     group: str
     tp: TopicPartition
@@ -149,7 +149,7 @@ class RecordDelivery:
     asked_ms: float
     at_ms: float
     epochs: tuple[int, int]
-    """The broker's leader epoch at ``asked_ms`` and at ``at_ms``."""
+    """The partition's leader epoch on the broker when the request was sent (``asked_ms``) and when the response arrived (``at_ms``)."""
     lock_ends_ms: float
     """The earliest time at which the acquisition lock can expire."""
     held_until_ms: float = -inf
@@ -172,7 +172,7 @@ class Anomaly(NamedTuple):
 
 @dataclass(slots=True)
 class History:
-    """The operations and observations of all clients, in recording order."""
+    """Everything that the clients did and observed, in the order in which it was recorded."""
 
     sends: list[Send] = field(default_factory=list)
     polls: list[Poll] = field(default_factory=list)
@@ -183,14 +183,14 @@ class History:
     is_complete: bool = False
     """Whether all partitions were read from the first to the last offset at the end of the run."""
     last_readers: set[str] = field(default_factory=set)
-    """The consumers that read all records after the last write. An empty set means all consumers."""
+    """The consumers that read the whole log after writing had stopped. An empty set means all consumers."""
     starts: dict[TopicPartition, int] = field(default_factory=dict)
     """For each partition, the offset below which records may have been deleted."""
     compacted: set[TopicPartition] = field(default_factory=set)
     copied: set[TopicPartition] = field(default_factory=set)
     """The source partitions for exactly-once copying. Each record is copied in a transaction that also commits the consumed offset."""
     unclean: set[TopicPartition] = field(default_factory=set)
-    """Partitions in which a replica with missing committed records was elected leader at some point."""
+    """The partitions that at some point elected a leader that was missing committed records."""
 
     def sent(self, producer: str, tp: TopicPartition, value: bytes, order: int, at_ms: float, *, is_idempotent: bool, acks: int) -> Send:
         """Record a send. The caller sets the outcome on the returned object."""
@@ -426,8 +426,8 @@ class _Checker:
         owners: dict[tuple[str, TopicPartition], list[Ownership]] = {}
         for current in sorted(self._history.ownerships, key=lambda ownership: ownership.from_ms):
             if current.until_ms == current.from_ms:
-                # Skip an ownership that no heartbeat confirmed. The partition may have been revoked while the assignment response was in
-                # flight.
+                # Skip this ownership interval, because no heartbeat confirmed it. The partition may have been revoked while the response
+                # that assigned it was in flight.
                 continue
             others = owners.setdefault((current.group, current.tp), [])
             for other in others:

@@ -2,16 +2,17 @@
 
 The names come from the published specifications (hachikuji/kafka-specification, Vanlightly/kafka-tlaplus):
 
-* NeverTwoLeadersInSameEpoch, for the quorum and for each partition; one vote per epoch across restarts, both
-  on disk and in responses;
+* NeverTwoLeadersInSameEpoch: the quorum and each partition have at most one leader per epoch. A voter persists and grants at most one vote
+  per epoch, even across restarts;
 * MetadataLogMatching and AckedValueNotLost for the metadata log;
-* ValidControllerIsrAndElr, LeaderInIsr, ReplicationQuorumSuperset; no replica is lost from an ELR;
-* EventuallyMetadataConverges: a node that has caught up has the image obtained by replaying the log, with or without
-  snapshots;
+* ValidControllerIsrAndElr, LeaderInIsr and ReplicationQuorumSuperset. In addition, no replica is wrongly dropped from the eligible leader
+  replicas (ELR);
+* EventuallyMetadataConverges: once a node has caught up, its metadata image matches the result of replaying the log, whether or not it
+  loaded a snapshot;
 * ConsistentRead: consumers read only committed records; unresponsive brokers are fenced in time;
 * LeaderCompleteness and LeaderCandidateCompleteness: leaders and eligible leaders have all committed records;
-* LogMatching: up to its high watermark every replica has the committed bytes; for a compacted log, all records except
-  those superseded by a later record with the same key;
+* LogMatching: up to its high watermark, every replica matches the committed log byte for byte. In a compacted log, a replica must have
+  every record that has not been superseded by a later record with the same key;
 * retention deletes only records that exceed its limits, and a log start offset advances only by retention or
   DeleteRecords;
 * a leader's high watermark never decreases, and no replica truncates its log below its high watermark.
@@ -134,7 +135,7 @@ class Invariants:
         self._cluster.raise_failure()
 
     def check_logs(self) -> None:
-        """Check that each replica of an idle cluster contains the committed log, from start to end.
+        """Once the cluster is idle, check that every replica contains the entire committed log.
 
         :raises SimulationFailed: if a replica differs from the committed log.
         """

@@ -33,7 +33,9 @@ class RegistrationInvariants:
         self._unclean = unclean
         self._fail = cluster.fail
         self._power_losses_known: dict[tuple[TopicIdPartition, int], int] = {}
-        """How many power losses a broker had suffered when it was last known to be in a partition's ISR. Keyed by partition and broker."""
+        """The number of power losses that a broker had experienced when it was last seen in a partition's ISR, keyed by partition and
+        broker.
+        """
         self._members: dict[TopicIdPartition, set[tuple[int, int]]] = {}
         """Each partition's ISR as (broker id, broker epoch) pairs, as of the last ISR change."""
         self.is_on_zookeeper = False
@@ -135,7 +137,7 @@ class RegistrationInvariants:
         before: PartitionRegistration,
         reregistered: set[int],
     ) -> None:
-        """Check that a replica stays eligible for leadership if it leaves an ISR that is below the minimum size.
+        """Check that a replica that leaves the ISR stays eligible for leadership if the ISR is below its minimum size.
 
         The exception is a replica whose broker has re-registered and may have lost records (KIP-966).
         """

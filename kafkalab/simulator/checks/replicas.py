@@ -48,7 +48,7 @@ class ReplicaInvariants:
     """Records the committed log of each partition, and compares every replica with it.
 
     :param image: the committed metadata.
-    :param unclean: whether leaders without all committed records are allowed in every topic.
+    :param unclean: whether to allow, for all topics, a leader that is missing committed records.
     """
 
     def __init__(self, cluster: SimCluster, image: MetadataImage, *, unclean: bool) -> None:
@@ -102,7 +102,7 @@ class ReplicaInvariants:
                     self._fail("unreadable", f"{partition.topic_partition} on broker {sim.node_id}: {e}")
 
     def check_logs(self) -> None:
-        """Check that each replica of an idle cluster contains the committed log, from start to end."""
+        """Once the cluster is idle, check that every replica contains the entire committed log."""
         for sim in self._cluster.nodes.values():
             manager = None if sim.node is None else sim.node.replica_manager
             for partition in () if manager is None else manager.partitions():
@@ -149,7 +149,7 @@ class ReplicaInvariants:
     def _predates_unclean_election(self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition) -> bool:
         """Whether a replica still has the log from before the last unclean election.
 
-        It may differ from the new leader's log until it joins the ISR.
+        Such a log may differ from the new leader's log until the replica joins the ISR.
         """
         registration = self.registrations.get(key)
         return partition.leader_epoch < self._compare_from_epoch[key] or (

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 FETCH_WAIT_MS: Final = 500
 FETCH_BYTES: Final = 1_048_576
 EARLIEST: Final = -2
-"""The timestamp that ListOffsets uses for a log's first offset."""
+"""The special timestamp that asks ListOffsets for a partition's earliest offset."""
 SESSION_ERRORS: Final = frozenset(
     {Errors.FETCH_SESSION_ID_NOT_FOUND, Errors.INVALID_FETCH_SESSION_EPOCH, Errors.FETCH_SESSION_TOPIC_ID_ERROR}
 )
@@ -231,7 +231,7 @@ def _parse(
     records: list[tuple[int, bytes]] = []
     epochs: list[int] = []
     for at, header, is_returned in CommittedRecords(aborted).batches(data):
-        # Also advance past batches whose records are all compacted away.
+        # Also advance past batches in which compaction has removed every record.
         next_offset = max(next_offset, header.next_offset)
         for record in records_of(data, at, header) if is_returned else ():
             if record.offset >= position:

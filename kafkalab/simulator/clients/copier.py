@@ -1,7 +1,7 @@
 """A simulated client that copies a topic exactly once, writing the copies and committing its offsets in the same transaction.
 
-After an abort or a crash, the client resumes from the committed offsets. If a transaction ever committed only its records or only its
-offsets, a record would be copied twice or not at all.
+After an abort or a crash, the client resumes from the committed offsets. If a transaction committed its records without its offsets,
+records would be copied twice. If it committed only the offsets, records would be skipped.
 """
 
 from __future__ import annotations
@@ -96,7 +96,7 @@ class SimCopier(SimTransactor):
         super().start()
 
     def stop_at(self, ends: Mapping[TopicPartition, int]) -> None:
-        """Stop once everything before these offsets is copied."""
+        """Stop once all records before these offsets have been copied."""
         self._ends = ends
 
     # --- offsets ---------------------------------------------------------------------------------------
@@ -105,7 +105,7 @@ class SimCopier(SimTransactor):
         self._fetch_offsets()
 
     def _fetch_offsets(self) -> None:
-        """Resume from the offsets of the last committed transaction."""
+        """Fetch the offsets that the last successful transaction committed, and resume copying from there."""
         asked_ms = self.clock.now_ms()
 
         def answered(error: Errors, response: OffsetFetchResponse) -> None:

@@ -25,8 +25,8 @@ _REJOIN: Final = frozenset({Errors.FENCED_MEMBER_EPOCH, Errors.STALE_MEMBER_EPOC
 class SimEpochMember(SimMember):
     """A group member that uses server-side partition assignment.
 
-    Members of such a group can be in different epochs at the same time, so the epoch cannot serve as a generation. The member records a
-    constant generation in the client history instead.
+    The client history expects a group generation, but members of this type of group can be in different epochs at the same time. The member
+    therefore records a constant as its generation.
     """
 
     def __init__(self, *arguments: Any, **more: Any) -> None:

@@ -1,4 +1,5 @@
-"""A simulated classic group member. It joins the group, reads its assigned partitions from the committed offsets, and commits.
+"""A simulated consumer that uses the classic group protocol. It joins the group, reads its assigned partitions starting at the committed
+offsets, and commits its progress.
 
 The group leader assigns partitions round-robin. A member rejoins after any error that it does not otherwise handle.
 """
@@ -90,7 +91,7 @@ class SimMember(SimConsumer):
         self.unexpected: list[str] = []
         self.is_hasty = is_hasty
         self._left_behind: tuple[int, dict[TopicPartition, int]] = (-1, {})
-        """The previous generation, and the positions that this member reached in it."""
+        """The previous group generation, and the offsets that this member had read up to in that generation."""
         self._all_partitions = sorted(partitions)
         self._member_id = ""
         self._coordinator: int | None = None
@@ -337,7 +338,7 @@ class SimMember(SimConsumer):
         self._ask_commit(self.generation, moved, answered)
 
     def _commit_previous_generation(self) -> None:
-        """Commit the positions of the previous generation."""
+        """Commit the offsets that this member reached in the previous group generation."""
         generation, positions = self._left_behind
         self._left_behind = -1, {}
         if positions and self._coordinator is not None:
@@ -348,8 +349,8 @@ class SimMember(SimConsumer):
     ) -> None:
         """Commit offsets. Accepted commits are recorded in the client history, even if the member has since started to rejoin the group.
 
-        :param then: called with the accepted partitions and the error for the rejected partitions. It is not called if the member is
-            rejoining.
+        :param then: a callback that receives the partitions that were committed and the error code for any that were rejected. It is not
+            called if the member is rejoining.
         """
         assert self._coordinator is not None, "the coordinator is known"
         attempt, asked_ms = self._attempt, self.clock.now_ms()

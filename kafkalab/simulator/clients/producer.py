@@ -64,11 +64,11 @@ class _PartitionQueue:
 
 
 class SimProducer(SimClient):
-    """Sends values at a steady rate and records the outcome of each.
+    """A simulated producer that sends records at a steady rate and tracks the outcome of each send.
 
     :param rate: records per second, across all partitions.
-    :param acks: -1 means all.
-    :param keys: the number of distinct keys, chosen at random, with occasional tombstones; 0 sends records without keys.
+    :param acks: the producer's ``acks`` setting, where -1 means all.
+    :param keys: the number of distinct keys. Each record gets a random key, and some records are tombstones. If 0, records have no key.
     """
 
     def __init__(
@@ -269,7 +269,7 @@ class SimProducer(SimClient):
             self._expire(lane)
 
     def _expire(self, lane: _PartitionQueue) -> None:
-        """Handle a delivery timeout of the oldest batch.
+        """Called when the delivery timeout expires for the oldest batch.
 
         All batches already sent are abandoned too. They may be in the log, so their sequence numbers cannot be reused.
         """

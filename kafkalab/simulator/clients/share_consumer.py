@@ -43,7 +43,7 @@ class _SimShareSession:
     partitions: set[TopicPartition] = field(default_factory=set)
     held: dict[tuple[TopicPartition, int], tuple[RecordDelivery, float]] = field(default_factory=dict)
     """The records that this member has acquired, keyed by partition and offset. Each value holds the delivery attempt and the time at which
-    processing ends.
+    the member will finish processing the record.
     """
 
 

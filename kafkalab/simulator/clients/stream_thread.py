@@ -22,11 +22,11 @@ STANDBYS: Final[Mapping[str, str]] = {"group.streams.num.standby.replicas": "1"}
 """The broker config that enables standby replicas for streams groups, so that tasks also switch between active and standby."""
 _SUBTOPOLOGY: Final = "0"
 _STILL_CLOSING: Final = 0.5
-"""The probability that a revoked task keeps running for one more heartbeat while it flushes its store."""
+"""The probability that a revoked task needs one more heartbeat interval to flush its state store before it closes."""
 
 
 class SimStreamThread(SimEpochMember):
-    """A stream thread that consumes and commits for its active tasks, and does no work for its standby tasks.
+    """A simulated stream thread. It consumes records and commits offsets for its active tasks, and does nothing for its standby tasks.
 
     The coordinator creates the changelog topic.
     """

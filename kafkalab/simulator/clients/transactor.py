@@ -59,7 +59,7 @@ _OLD_VERSIONS: Final[Mapping[ApiKey, int]] = {
     ApiKey.PRODUCE: 11,
     ApiKey.END_TXN: 4,
 }
-"""The API versions of a client that adds partitions explicitly (transaction versions 0 and 1)."""
+"""The API versions used by an older producer, which adds partitions to a transaction explicitly (transaction versions 0 and 1)."""
 _SAME_COORDINATOR: Final = frozenset({Errors.CONCURRENT_TRANSACTIONS, Errors.UNSTABLE_OFFSET_COMMIT})
 _AGAIN: Final = RETRIABLE | _SAME_COORDINATOR | {Errors.NETWORK_EXCEPTION, Errors.NOT_COORDINATOR}
 _FENCED: Final = frozenset(
@@ -78,7 +78,7 @@ ended.
 
 
 class SimTransactor(SimClient):
-    """Runs transactions sequentially, and records the outcome of each value.
+    """A simulated producer that runs one transaction at a time and tracks the outcome of each record that it sends.
 
     :param pause_ms: the average time between transactions.
     :param is_old: whether to use the protocol that predates transaction version 2.
@@ -210,7 +210,7 @@ class SimTransactor(SimClient):
         self._ask_coordinator(ApiKey.INIT_PRODUCER_ID, body, answered)
 
     def _initialized(self) -> None:
-        """Called after initialization. At this point, all transactions from before the producer restarted have ended."""
+        """Called once the producer has been initialized. By then, any transaction that was open before the producer restarted has ended."""
         self._pause()
 
     def _pause(self) -> None:
@@ -301,7 +301,7 @@ class SimTransactor(SimClient):
         self._ask(leader, ApiKey.PRODUCE, body, answered)
 
     def _produced(self) -> None:
-        """Called once all records of the transaction are written."""
+        """Called once all records in the transaction have been written."""
         self._end()
 
     def _end(self) -> None:
@@ -371,8 +371,8 @@ class SimTransactor(SimClient):
 
 def _error_of(response: Any) -> Errors:
     """The first error in a response."""
-    # Check this field first. Responses up to v3 also have a top-level error_code attribute, but it is always 0 because only later versions
-    # use it.
+    # Check the per-partition results first. AddPartitionsToTxn responses up to v3 also have a top-level error_code attribute, but it is
+    # always 0 because only later versions use it.
     if hasattr(response, "results_by_topic_v3_and_below"):
         codes = [part.partition_error_code for topic in response.results_by_topic_v3_and_below for part in topic.results_by_partition]
     elif hasattr(response, "error_code"):

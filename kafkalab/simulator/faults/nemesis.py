@@ -3,8 +3,8 @@
 An *episode* is a fault with a duration, such as killing and restarting a node, or cutting and healing a link. Its effect depends only on
 its own parameters and on safety checks. These checks keep the combined faults within what Kafka can tolerate.
 
-Records are safe as long as fewer than min.insync.replicas brokers shut down uncleanly. A kill loses no written data, but Kafka still treats
-it as an unclean shutdown (KIP-966). To stay below that limit, no broker is killed while another broker is recovering from a power loss.
+No records are lost as long as fewer than min.insync.replicas brokers shut down uncleanly. Killing a broker loses no written data, but Kafka
+still treats it as an unclean shutdown (KIP-966). For that reason, no broker is killed while another broker is recovering from a power loss.
 """
 
 from __future__ import annotations
@@ -44,20 +44,21 @@ ALTERATIONS: Final[Mapping[str, Sequence[str]]] = {
     "index.interval.bytes": ("0", "100"),
     "compression.type": ("gzip", "zstd"),
 }
-"""The topic configs that a fault may change. They take effect even with the small amount of data in a simulation, and they do not change
-any client guarantee. segment.bytes is omitted, because the logs never reach its minimum value.
+"""The topic configs that may be changed as a fault. Each has an effect even on the small logs in a simulation, and none changes the
+guarantees given to clients. segment.bytes is omitted, because the logs never grow to the smallest allowed segment size.
 """
 
 
 @dataclass(frozen=True, slots=True)
 class Episode:
-    """One fault.
+    """A planned fault, with its start time and duration.
 
     :ivar kind: the kind of fault.
-    :ivar at_ms: when it starts, relative to the start of the load.
+    :ivar at_ms: when the fault starts, relative to the start of the workload.
     :ivar for_ms: how long it lasts.
     :ivar nodes: the affected nodes; -1 means all clients.
-    :ivar amount: its magnitude, if any: milliseconds, bytes or a probability.
+    :ivar amount: the size of the fault, if applicable. Depending on the kind, this is a number of milliseconds, a number of bytes or a
+        probability.
     """
 
     kind: str
@@ -104,7 +105,7 @@ KINDS: Final[Mapping[str, float]] = {
 def plan(rng: Random, *, for_ms: float, brokers: Sequence[int], controllers: Sequence[int], kinds: Sequence[str] = ()) -> list[Episode]:
     """Plan the faults of a simulation run, ordered by start time.
 
-    Most runs use only some kinds of fault, so that each selected kind occurs more often.
+    Most runs use only a subset of the fault kinds, so that each selected kind occurs more often.
 
     :param kinds: the kinds of fault to use. Defaults to a random subset.
     """
@@ -223,7 +224,7 @@ class Nemesis:
         return up
 
     def is_protected(self, node_id: int) -> bool:
-        """Whether an unclean shutdown of this broker is currently forbidden, because another broker is still recovering."""
+        """Whether this broker must not be shut down uncleanly right now, because another broker is still recovering."""
         self._lost_power = {node_id for node_id in self._lost_power if not self._has_recovered(node_id)}
         return node_id in self._world.broker_ids and bool(self._lost_power - {node_id})
 
@@ -280,7 +281,7 @@ class Nemesis:
         return broker is not None and not broker.fenced and broker.broker_epoch == node.node.broker_epoch
 
     def _has_recovered(self, broker_id: int) -> bool:
-        """Whether a broker is in the ISR of all its partitions again."""
+        """Whether a broker has rejoined the ISR for all of its partitions."""
         image = self._world.image()
         if image is None or not self.is_in_service(broker_id):
             return False
@@ -360,7 +361,7 @@ class Nemesis:
     def _ask(
         self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], code: Callable[[DecodedT], int], expected: frozenset[Errors]
     ) -> None:
-        """Send a request; an unexpected error fails the run."""
+        """Send a request, and fail the simulation if it returns an unexpected error."""
 
         def answered(response: DecodedT) -> bool:
             return self._is_final(api_key.name, Errors(code(response)), expected)

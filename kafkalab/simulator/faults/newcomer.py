@@ -3,8 +3,8 @@
 The broker starts with empty disks and receives replicas through reassignment. To decommission it, all its replicas are moved away, and then
 it is stopped and unregistered. The order matters, because the controller will unregister a broker even if it still hosts replicas.
 
-A stopped broker that is still registered can be assigned replicas of a new topic. This happens if too few other brokers are unfenced. Such
-replicas are moved away last, after the broker has been unregistered and cannot receive any more.
+While the broker is stopped but still registered, the controller may assign it replicas for a new topic if too few other brokers are
+unfenced. Those replicas are moved away last, once the broker has been unregistered and cannot be assigned any more.
 """
 
 from __future__ import annotations
@@ -177,7 +177,7 @@ class Newcomer:
         return True
 
     def ask_reassignment(self, topic: str, index: int, replicas: list[int]) -> None:
-        """Request a reassignment; an unexpected error fails the run."""
+        """Request a partition reassignment, and fail the simulation if it returns an unexpected error."""
         self._asking += 1
 
         def settled() -> None:

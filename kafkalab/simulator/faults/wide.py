@@ -1,4 +1,5 @@
-"""Additional faults for ``--wide`` runs. Some are timed to hit a critical moment, and others are topic and broker operations.
+"""Additional faults for ``--wide`` runs. Some are timed to trigger race conditions, and others are administrative operations on topics and
+brokers.
 
 Some bugs appear only when two events coincide. For example, a voter may die between sending its response and writing to disk. Similarly, a
 partition may change while its leader's AlterPartition request is in flight. Such races rarely happen by chance, so these faults trigger
@@ -47,11 +48,11 @@ WIDE_KINDS: Final[Mapping[str, float]] = {
 LOOK_MS: Final = 100.0
 """The polling interval for a fault that is waiting for its trigger condition."""
 MAJORITY_WITHOUT_TWO: Final = 4
-"""A quorum with more voters than this still has a majority after losing the leader and one other voter."""
+"""If a quorum has more than this many voters, it keeps a majority even after losing the leader and one other voter."""
 SLOW_MS: Final = 400.0
 MAJORITY_WITHOUT_ONE: Final = 3
-"""If a quorum with more voters than this loses its leader, at least three voters remain. Two of them can then become candidates and compete
-for the third voter's vote.
+"""If a quorum has more than this many voters, at least three remain after it loses the leader. Two of them can then become candidates and
+compete for the third one's vote.
 """
 BACK_TO_VOTE_MS: Final = 2_000.0
 VOTES_LATE_MAX_MS: Final = 400.0
@@ -84,7 +85,7 @@ def plan_wide_faults(rng: Random, *, for_ms: float, kinds: Sequence[str] = ()) -
 class WideNemesis(Nemesis):
     """A fault injector that adds this module's faults to the standard faults.
 
-    :param short_lived: topics whose records may be deleted.
+    :param short_lived: the topics from which records may be deleted.
     :param unclean: topics that allow unclean leader election.
     """
 

@@ -27,7 +27,7 @@ ACKS_ALL: Final = -1
 
 
 class ReadRecord(NamedTuple):
-    """A record that was read."""
+    """A record that a scenario script has read from a partition."""
 
     offset: int
     value: bytes
@@ -169,7 +169,7 @@ class PartitionClient:
         return [b"%s-%d" % (self.topic.encode(), number) for number in range(first, first + count)]
 
     def write(self, count: int = 1, *, acks: int = ACKS_ALL, within_s: float = WITHIN_S) -> None:
-        """Write records one at a time, retrying each against the current leader until it is acknowledged.
+        """Write records one at a time. Each record is resent to the current leader until it is acknowledged.
 
         :raises Violated: if a record is not acknowledged in time.
         """

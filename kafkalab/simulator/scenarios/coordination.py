@@ -97,7 +97,7 @@ def _commit(stage: ScenarioStage, node_id: int, offset: int) -> None:
 
 
 def _committed(stage: ScenarioStage, node_id: int) -> int:
-    """The group's committed offset according to a coordinator."""
+    """Fetch the group's committed offset from a coordinator."""
     topics: list[OffsetFetchRequest.GroupTopic.Body] = [{"name": TOPIC, "partition_indexes": [0]}]
     body: OffsetFetchRequest.Body = {"groups": [{"group_id": GROUP, "topics": topics}], "require_stable": True}
 

@@ -30,7 +30,7 @@ SESSION_MS: Final = 3_000
 HEARTBEAT_S: Final = 0.5
 LEAVING_EPOCH: Final = -1
 _SUBSCRIPTION: Final = struct.pack(f">hih{len(TOPIC)}si", 0, 1, len(TOPIC), TOPIC.encode(), -1)
-"""A version 0 subscription with one topic and no user data."""
+"""A serialized consumer subscription (version 0) with one topic and no user data."""
 
 
 def _ask(stage: ScenarioStage, api_key: Api[BodyT], version: int, body: BodyFor[BodyT]) -> Any:

@@ -26,7 +26,7 @@ def record_scenario(scenario_id: str) -> Recording:
 def main() -> None:
     with parent_link() as link:
         if isinstance(call := link.take(), RemoteCall):
-            # Keep warnings from deliberately broken nodes out of the app's log.
+            # Scenarios break nodes on purpose, so keep the resulting warnings out of the app's log.
             logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
             link.execute(call, partial(record_scenario, *call.args))
 

@@ -40,7 +40,7 @@ class Verdict:
     """The time elapsed since the cluster became ready. This is virtual time in the simulator and real time on a live cluster."""
     wall_s: float
     kept: str | None = None
-    """The path of the node directories, if they were kept."""
+    """The location of the nodes' data directories, if they were kept after the run."""
 
     @property
     def is_held(self) -> bool:

@@ -197,7 +197,7 @@ class SimStage(ScenarioStage):
 
         def answered(response: Any | None) -> None:
             pending.finish(response)
-            # Defer the close, so that it does not run in the connection's callback.
+            # Close the connection later, rather than from inside its own callback.
             self.world.at(self.world.now_ms, lambda: self._disconnect(loop))
 
         loop.run(lambda: network.send(node_id, api_key, body, answered, timeout_ms=within_s * 1000.0, version=version))
@@ -245,5 +245,5 @@ class _SimFiles(NodeFiles):
         self._storage.remove(self._root / name)
 
     def _mark_tampered(self) -> None:
-        # The invariant checks treat this as a power loss, because committed records may now be missing from this disk.
+        # Count the file modification as a power loss, so that the invariant checks allow committed records to be missing from this disk.
         self._node.power_losses += 1

@@ -61,7 +61,7 @@ class Setup:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A step of a script, as shown to the user."""
+    """One step in a scenario script, as shown to the user."""
 
     at_s: float
     text: str
@@ -155,18 +155,20 @@ class ScenarioStage(ForwardedCommands, ABC):
     # --- steps and checks -------------------------------------------------------------------------------
 
     def look_at(self, topic: str = "", partition: int = -1, *, group: str = "") -> None:
-        """Select the resource that the UI shows for the following steps. Without arguments, the UI shows the whole cluster."""
+        """Select the resource that the UI displays during the scenario's subsequent steps. Without arguments, the UI displays the whole
+        cluster.
+        """
         self._sight = Sight(topic, partition, group)
 
     def tell(self, text: str) -> None:
-        """Log a step that describes what has just happened."""
+        """Add a step to the scenario's log. The text describes what has just happened."""
         step = Step(self.now_s, text, self._sight)
         self.steps.append(step)
         if self._tell is not None:
             self._tell(step)
 
     def check(self, holds: object, promise: str) -> None:
-        """Assert a guarantee.
+        """Assert that a guarantee holds.
 
         :raises Violated: if it does not hold.
         """
@@ -224,8 +226,8 @@ class ScenarioStage(ForwardedCommands, ABC):
 
     @abstractmethod
     def note_verdict(self, scenario_id: str, violation: str | None) -> None:
-        """Add the verdict to the recording, if there is one. If a guarantee was violated, the recording opens at the time of the
-        violation.
+        """If the scenario is being recorded, add its verdict to the recording. If a guarantee was violated, the app will open the recording
+        at the time of the violation.
         """
 
     def execute(self, call: Call) -> Any:
@@ -241,7 +243,7 @@ class ScenarioStage(ForwardedCommands, ABC):
 
     @abstractmethod
     def keep(self) -> str:
-        """Keep the node directories and return their path."""
+        """Keep the nodes' data directories after the cluster shuts down, and return their location."""
 
     # --- state -----------------------------------------------------------------------------------------
 
@@ -281,7 +283,7 @@ class ScenarioStage(ForwardedCommands, ABC):
 
     @abstractmethod
     def send(self, node_id: int, api_key: Api[BodyT], version: int, body: BodyFor[BodyT], within_s: float = REQUEST_WITHIN_S) -> Pending:
-        """Send one request on a new connection, without waiting."""
+        """Send one request on a new connection, without waiting for the response."""
 
     def ask(self, node_id: int, api_key: Api[BodyT], version: int, body: BodyFor[BodyT], within_s: float = REQUEST_WITHIN_S) -> Any | None:
         """Send one request and wait for the response. Returns None if no response arrives."""
@@ -304,7 +306,7 @@ class ScenarioStage(ForwardedCommands, ABC):
             self.sleep(RETRY_S)
 
     def create_assigned_topic(self, name: str, replicas: Sequence[Sequence[int]] = ((1, 2, 3),), **config: object) -> None:
-        """Create a topic with these replicas for each partition, and wait until the partitions have active leaders.
+        """Create a topic with an explicit replica assignment, and wait until every partition has an active leader.
 
         :param config: topic configs, with ``_`` instead of dots in their names.
         """

@@ -90,7 +90,7 @@ class TransactionalProducer:
         return written
 
     def write(self, values: Sequence[bytes]) -> None:
-        """Retry one batch until it is written.
+        """Send one batch, retrying until it is written.
 
         :raises Violated: on timeout.
         """

@@ -82,9 +82,9 @@ class SimAdmin(SimClient):
         config: Mapping[str, object],
         assignments: Mapping[int, Sequence[int]],
     ) -> None:
-        """Create a topic; an unexpected error fails the run.
+        """Create a topic, and fail the simulation if the request returns an unexpected error.
 
-        :param assignments: the replicas of each partition, instead of a number of partitions and a replication factor.
+        :param assignments: an explicit list of replicas for each partition. It replaces the partition count and the replication factor.
         """
         placed: list[CreateTopicsRequest.Assignment.Body] = [
             {"partition_index": index, "broker_ids": list(replicas)} for index, replicas in sorted(assignments.items())

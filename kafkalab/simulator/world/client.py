@@ -89,7 +89,7 @@ class SimClient:
         self._bootstrap = {-1 - index: address for index, address in enumerate(world.bootstrap)}
         self._brokers: dict[int, tuple[str, int]] = {}
         self.leaders: dict[TopicPartition, tuple[int, int]] = {}
-        """(leader id, leader epoch) of each partition."""
+        """The (leader id, leader epoch) pair for each partition."""
         self.topic_ids: dict[str, uuid.UUID] = {}
         self.topic_names: dict[uuid.UUID, str] = {}
         self.topics: tuple[str, ...] = ()
@@ -115,7 +115,7 @@ class SimClient:
         return scheduler.at(scheduler.now_ms + delay_ms, self.loop, action)
 
     def some_broker(self) -> int:
-        """A random known broker."""
+        """Pick one of the known brokers at random."""
         known = sorted(self._brokers) or list(self._bootstrap)
         return self.rng.choice(known)
 

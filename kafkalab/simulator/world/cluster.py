@@ -123,7 +123,7 @@ class SimCluster(SimEnvironment):
         return node
 
     def _format(self, addresses: Mapping[int, tuple[str, int]]) -> None:
-        """Format the nodes' directories with the initial voters (KIP-853)."""
+        """Format each node's storage, specifying the initial set of voters (KIP-853)."""
         rng = self.rng("format")
         first = VoterSet(
             Voter(key=VoterKey(node_id, random_uuid(rng)), endpoints={CONTROLLER_LISTENER: address}, max_version=KRAFT_VERSION_MAX)
@@ -271,7 +271,7 @@ class SimCluster(SimEnvironment):
         return partition is not None and partition.is_leader
 
     def check_ends(self) -> None:
-        """Check that all replicas of an idle cluster reach their leaders' end offsets.
+        """Once the cluster is idle, check that every replica catches up with its leader's log end offset.
 
         :raises SimulationFailed: if a replica does not catch up.
         """
@@ -339,7 +339,7 @@ class SimCluster(SimEnvironment):
         node.start()
 
     def dismiss_broker(self, node_id: int) -> None:
-        """Remove a broker that is down, so that checks do not wait for it."""
+        """Remove a stopped broker from the cluster, so that the simulator's checks do not wait for it."""
         node = self.nodes.pop(node_id)
         assert not node.is_alive, f"node {node_id} is still running"
         self._away[node_id] = node

@@ -36,7 +36,7 @@ class SimulationFailed(AssertionError):
         self.at_ms = at_ms
 
     def __reduce__(self) -> tuple[Any, ...]:
-        # The default pickling passes only the message, which is not enough for the constructor.
+        # By default, pickle passes only the message when it re-creates an exception, but this constructor needs more arguments.
         return partial(SimulationFailed, seed=self.seed, at_ms=self.at_ms), (self.kind, self.detail)
 
 
@@ -57,11 +57,13 @@ class SimEnvironment(ABC):
         """
         self.failure: SimulationFailed | None = None
         self.release: KafkaRelease | None = None
-        """The release whose API versions clients use; None for the latest."""
+        """The Kafka release that determines which API versions the clients use. None means the latest release."""
         self._loop = self.client_loop("10.1.255.254")
         self._client_machines = 0
         self.closers: list[Callable[[], None]] = [check_keys()]
-        """Cleanup callbacks that run at the end of the simulation. They stop the clients and turn off ``check_keys``."""
+        """Cleanup callbacks that run at the end of the simulation. They stop the clients and turn off the message encoders' field name
+        validation (``check_keys``).
+        """
 
     @property
     @abstractmethod

@@ -1,7 +1,7 @@
 """A simulated event loop that runs on virtual time. It implements the subset of asyncio that a node's I/O layer uses.
 
-Each incarnation of a node has its own loop. Closing the loop terminates the node and drops its pending callbacks. A paused loop queues due
-callbacks and runs them on resume, like a suspended process.
+A node gets a new loop each time it starts. Closing the loop terminates the node and drops its pending callbacks. A paused loop behaves like
+a suspended process: callbacks that become due are queued, and run when the loop resumes.
 """
 
 from __future__ import annotations
@@ -33,9 +33,9 @@ class LoopNetwork(Protocol):
 
 
 class SimLoop:
-    """An event loop on virtual time.
+    """An event loop that runs on virtual time.
 
-    :param party: the network id of the loop's owner: a node id, or -1 for clients.
+    :param party: the id of the node that runs this loop, or -1 for a client's loop. The simulated network identifies machines by this id.
     :param ip: the machine's address.
     """
 
@@ -115,7 +115,7 @@ class SimLoop:
         self.is_paused = True
 
     def resume(self) -> None:
-        """Run the callbacks that became due while paused, and continue."""
+        """Resume the loop, starting with the callbacks that became due while it was paused."""
         if not self.is_paused:
             return
         self.is_paused = False

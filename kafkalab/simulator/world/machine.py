@@ -1,4 +1,4 @@
-"""A simulated machine: an adjustable clock, disks in memory, and at most one process."""
+"""A simulated machine, which has an adjustable clock and in-memory disks, and runs at most one process."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from kafkalab.simulator.world.scheduler import Handle
 from kafkalab.simulator.world.storage import MemoryStorage
 
 WALL_START_MS: Final = 1_767_225_600_000
-"""Every run starts on 2026-01-01."""
+"""The simulated wall clock starts at 2026-01-01 in every run."""
 SYNC_MIN_MS: Final = 0.2
 SYNC_SPREAD_MS: Final = 3.0
 """The maximum random delay that is added to a background fsync, on top of its minimum duration."""
@@ -48,8 +48,8 @@ class SimClock:
         return handle
 
     def sample_now(self) -> None:
-        """Run the pending telemetry sampling callbacks now, without waiting for their :class:`SampleDelay`. They only report telemetry, so
-        this does not affect the simulation.
+        """Immediately run the callbacks that are waiting to sample telemetry, ignoring their :class:`SampleDelay`. They only report values,
+        so running them early does not affect the simulation.
         """
         due = list(self._samples)
         while due:
@@ -104,7 +104,7 @@ class SimDiskWorker:
 
 
 class WatchedQuorumStateStore(FileQuorumStateStore):
-    """The regular quorum state store, extended to report each write."""
+    """A file-based quorum state store that invokes a callback on each write."""
 
     def __init__(self, storage: MemoryStorage, directory: Path, voters: Collection[int], on_write: Callable[[ElectionState], None]) -> None:
         super().__init__(storage, directory, voters)

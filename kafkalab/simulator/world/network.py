@@ -58,7 +58,7 @@ class SimTransport(asyncio.Transport):
         self._is_reading_paused = False
         self._unread: deque[tuple[int, bytes]] = deque()
         self.is_over = False
-        """Whether the machine has discarded this endpoint's state."""
+        """Whether this end of the connection is fully closed, so that its machine no longer has any state for it."""
 
     # --- asyncio's interface ---------------------------------------------------------------------------
 
@@ -108,7 +108,7 @@ class SimTransport(asyncio.Transport):
     # --- the network's side ----------------------------------------------------------------------------
 
     def opened(self, protocol: asyncio.Protocol) -> None:
-        """Called in the owner's event loop when the connection is established."""
+        """Called on this endpoint's event loop when the connection is established."""
         self._protocol = protocol
         protocol.connection_made(self)
         if self._unread:
@@ -176,8 +176,8 @@ class _Pipe:
         self._line_free_ms = 0.0
         self._held: deque[tuple[int, bytes]] = deque()
         self.withheld_bytes = 0
-        """The number of bytes that are blocked by a cut link or were sent to a closed peer. This count is reported as the sender's write
-        buffer size, so that the node detects both cases immediately, as a real node on loopback would.
+        """The number of bytes that cannot be delivered, because the link is cut or the peer has closed the connection. This count is
+        reported as the sender's write buffer size. The node therefore detects both cases immediately, as a real node would over loopback.
         """
 
     def send(self, kind: int, data: bytes) -> None:
@@ -185,7 +185,7 @@ class _Pipe:
         link = self._link
         if link.is_blocked or self._held:
             if kind == _RST:
-                # Resets are not retransmitted. The peer receives a new reset when it next sends data.
+                # A TCP reset is never retransmitted. Instead, the peer receives a new reset the next time it sends data.
                 return
             self._held.append((kind, data))
             self.withheld_bytes += len(data)
@@ -312,7 +312,7 @@ class SimNetwork:
             transport.close()
 
     def drop(self, loop: SimLoop) -> None:
-        """Reset the open connections of an exited process and release its addresses."""
+        """After a process has exited, reset its open connections and release its addresses."""
         for transport in [transport for transport in self._transports if transport.loop is loop]:
             transport.abort()
         for server in [server for server in self._servers.values() if server.loop is loop]:

@@ -110,7 +110,7 @@ class SimNode:
         return -1 if self.server is None else self.server.zab.applied_zxid
 
     def flush_telemetry(self) -> None:
-        """Make a running node report its periodic gauges now."""
+        """Make a running node report its gauges now, instead of at the next reporting interval."""
         if self._process is not None and self.loop is not None and self.is_running:
             self.loop.run(self._process.flush_telemetry)
 
@@ -171,9 +171,9 @@ class SimNode:
         self._sink.emit(NodeKilled(at_ms=self._wall_ms(), node_id=self.node_id, cause=CAUSE))
 
     def power_loss(self, torn_tail_bytes: int | None = 0) -> None:
-        """Cut the machine's power until the next start. Unsynced data is lost.
+        """Power off the machine until the node is next started. Unsynced data is lost.
 
-        :param torn_tail_bytes: how many unsynced bytes at the end of each file survive; None chooses at random.
+        :param torn_tail_bytes: the number of unsynced bytes to keep at the end of each file. If None, the number is chosen at random.
         """
         self._network.power_off(self.node_id)
         self.is_dark = True
@@ -192,7 +192,7 @@ class SimNode:
         self._end()
 
     def stop(self, timeout_ms: float, on_stopped: Callable[[], None] | None = None) -> None:
-        """Start a controlled shutdown; the node is killed on timeout."""
+        """Start a controlled shutdown. If the shutdown times out, the node is killed."""
         loop, node = self.loop, self._process
         if loop is None or node is None:
             return
@@ -235,7 +235,7 @@ class SimNode:
     # --- faults ----------------------------------------------------------------------------------------
 
     def jump_clock(self, seconds: float) -> None:
-        """Move the wall clock forward, or back with a negative number."""
+        """Move the node's wall clock forward. A negative value moves it back."""
         self.offset_ms += int(seconds * 1000)
         if self._process is not None:
             self._process.set_clock_offset(self.offset_ms)

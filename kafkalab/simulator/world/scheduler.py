@@ -80,7 +80,7 @@ class Scheduler:
         return self._rng.random()
 
     def at(self, when_ms: float, loop: ScheduledLoop, callback: Callable[..., object], args: tuple[Any, ...] = ()) -> Handle:
-        """Schedule a callback in a loop; a time in the past means now."""
+        """Schedule a callback on an event loop. If the given time is in the past, the callback is due immediately."""
         handle = Handle(when_ms, loop, callback, args)
         self._sequence = sequence = self._sequence + 1
         heappush(self._heap, (when_ms, loop.tie, sequence, handle))
@@ -119,7 +119,8 @@ class Scheduler:
             self.steps += 1
             loop = handle.loop
             if loop.is_paused:
-                # Queue the handle itself, so that it stays cancellable. When the loop resumes, an earlier callback may cancel it.
+                # Queue the handle rather than its callback, so that it can still be cancelled. When the loop resumes, an earlier callback
+                # may cancel it.
                 loop.defer(handle)
                 return True
             args = handle.args

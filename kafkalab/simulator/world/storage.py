@@ -130,7 +130,7 @@ class MemoryStorage:
         self._names: defaultdict[str, dict[str, None]] = defaultdict(dict)
         """File paths, keyed by directory. May include files that have been removed."""
         self._directories: dict[str, bool] = {os.sep: True}
-        """Maps each directory to whether its entry in the parent directory has been synced."""
+        """For each directory, whether its entry in the parent directory has been synced."""
 
     # --- faults ----------------------------------------------------------------------------------------
 
@@ -228,7 +228,7 @@ class MemoryStorage:
             self._sync_names(os.path.dirname(name))
         elif old is not None:
             new.is_name_synced = old.is_name_synced
-            # If the old file was itself unsynced, keep the last synced content.
+            # If the previous replacement of this file has not been synced either, keep the content from the last sync.
             new.before = old.before if old.before is not None else bytes(old.content[: old.synced])
 
     def write_derived(self, path: Path, content: bytes) -> None:
@@ -368,7 +368,7 @@ class MemoryStorage:
     def lose_unsynced(self, torn_tail_bytes: int | None = 0) -> None:
         """Simulate a power loss.
 
-        :param torn_tail_bytes: how many unsynced bytes of each file survive; None chooses at random for each file.
+        :param torn_tail_bytes: the number of unsynced bytes to keep in each file. If None, a random number is chosen for each file.
         """
         rng = self._rng
         for name, inode in list(self.files.items()):
@@ -382,7 +382,7 @@ class MemoryStorage:
                 kept = min(unsynced, torn_tail_bytes) if torn_tail_bytes is not None else self._kept(unsynced)
                 del inode.content[inode.synced + kept :]
                 if kept and torn_tail_bytes is None and rng.random() < GARBAGE_PROBABILITY:
-                    # Pages reach the disk in any order, so there may be a hole before valid data.
+                    # Pages can be written to disk in any order, so a power loss can leave a block of zeros followed by valid data.
                     hole = rng.randint(1, kept)
                     at = inode.synced + rng.randint(0, kept - hole)
                     inode.content[at : at + hole] = bytes(hole)
@@ -411,4 +411,6 @@ class MemoryStorage:
 
 
 def _noop() -> None:
-    """A no-op background task. Its completion callback replaces the file."""
+    """A background task that does nothing. ``replace_later`` submits it to simulate a disk delay, and does the actual work in the
+    completion callback.
+    """

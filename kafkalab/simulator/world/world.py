@@ -47,7 +47,7 @@ class SimWorld(SimCluster):
     def power_loss(self, node_id: int, torn_tail: int | None = 0) -> None:
         """Cut a node's power. Unsynced data is lost, and the machine sends no more packets, including TCP resets.
 
-        :param torn_tail: how many unsynced bytes at the end of each file survive; None chooses at random.
+        :param torn_tail: the number of unsynced bytes to keep at the end of each file. If None, the number is chosen at random.
         """
         self.nodes[node_id].power_loss(torn_tail)
 
@@ -81,7 +81,7 @@ class SimWorld(SimCluster):
             self._impair(a, other, both_ways=True, is_cut=True)
 
     def cut(self, a: Party, b: Party) -> None:
-        """Cut one direction: data from ``a`` does not reach ``b``."""
+        """Cut the link in one direction only, so that data from ``a`` does not reach ``b``."""
         self._impair(a, b, both_ways=False, is_cut=True)
 
     def delay(self, a: Party, b: Party, ms: float, jitter: float = 0.0, *, one_way: bool = False) -> None:
@@ -97,7 +97,9 @@ class SimWorld(SimCluster):
         self._impair(a, b, both_ways=not one_way, bytes_per_second=bytes_per_second)
 
     def _ends(self, party: Party) -> tuple[int, ...]:
-        """Resolve the name of a link endpoint to its network ids."""
+        """Return the ids of the machines at one end of a link. ``party`` can refer to a single node, the clients or the whole ZooKeeper
+        ensemble.
+        """
         if isinstance(party, int):
             return (party,)
         return (CLIENTS,) if party == CLIENTS_NAME else self.ensemble_ids
@@ -137,7 +139,7 @@ class SimWorld(SimCluster):
             self.sink.emit(LinkHealed(at_ms=wall_ms, node_id=-1, source=source, target=target, cause="simulation"))
 
     def jump_clock(self, node_id: int, seconds: float) -> None:
-        """Move a node's wall clock forward, or back with a negative number."""
+        """Move a node's wall clock forward. A negative value moves it back."""
         self.nodes[node_id].jump_clock(seconds)
         wall_ms = SimClock(self._loop, 0).wall_ms()
         offset_s = self.nodes[node_id].offset_ms / 1000.0
@@ -150,7 +152,7 @@ class SimWorld(SimCluster):
         self._inject_disk_fault(node_id, DiskFaultKind.FULL, directory, free_bytes)
 
     def break_disk(self, node_id: int, directory: int | None = None, *, kind: str = "broken") -> None:
-        """Break a node's disk: ``broken``, ``read_only`` or ``vanished``."""
+        """Inject a disk fault on a node. ``kind`` is ``broken``, ``read_only`` or ``vanished``."""
         self._inject_disk_fault(node_id, DiskFaultKind(kind), directory, 0)
 
     def _inject_disk_fault(self, node_id: int, kind: DiskFaultKind, directory: int | None, free_bytes: int) -> None:
@@ -212,7 +214,7 @@ class SimWorld(SimCluster):
     ) -> None:
         """Create a topic, and wait until all its partitions have a leader.
 
-        :param assignments: the replicas of each partition, instead of a number of partitions and a replication factor.
+        :param assignments: an explicit list of replicas for each partition. It replaces the partition count and the replication factor.
         :raises SimulationFailed: on timeout.
         """
         self.admin.create_topic(name, partitions, replication_factor, config or {}, assignments or {})

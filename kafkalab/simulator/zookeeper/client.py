@@ -45,7 +45,7 @@ class RegisterHistory:
     def __init__(self, world: ZooKeeperWorld, ensemble: EnsembleInvariants) -> None:
         self._fail = world.fail
         self.values: dict[str, list[bytes | None]] = {path: [] for path in REGISTERS}
-        """The values of each znode, keyed by path and indexed by version."""
+        """Maps each znode's path to the list of values that it has held, indexed by znode version."""
         self._last_numbers: dict[bytes, int] = {}
         ensemble.on_commit.append(self._committed)
 
@@ -63,8 +63,8 @@ class RegisterHistory:
 
 
 class SimZooKeeperUser:
-    """A client that sends a random mix of writes, conditional writes, reads with watches, and reads after a sync. Several requests can be
-    in flight at a time.
+    """A simulated ZooKeeper client that sends a random mix of writes, conditional writes, reads that set a watch, and reads preceded by a
+    sync. Several requests can be in flight at a time.
     """
 
     def __init__(self, world: ZooKeeperWorld, name: str, history: RegisterHistory, ensemble: EnsembleInvariants) -> None:

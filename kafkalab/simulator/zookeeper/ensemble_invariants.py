@@ -1,4 +1,6 @@
-"""Ensemble invariants: one leader per epoch, a single transaction order, and no loss of committed transactions."""
+"""Checks the ZooKeeper ensemble's invariants. Each epoch has at most one leader, all servers apply transactions in the same order, and no
+committed transaction is lost.
+"""
 
 from __future__ import annotations
 

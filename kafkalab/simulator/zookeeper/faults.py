@@ -97,7 +97,7 @@ class ZooKeeperNemesis(WideNemesis):
         return self._take_down_server(episode, partial(self._world.power_loss, torn_tail=None))
 
     def _blackout(self, episode: Episode) -> Callable[[], None] | None:
-        """Cut power to all servers right after the leader's next commit. The leader restarts last."""
+        """Cut power to all ZooKeeper servers right after the leader commits its next transaction. The leader is restarted last."""
         world = self._world
         leader = world.zookeeper_leader()
         if leader is None:

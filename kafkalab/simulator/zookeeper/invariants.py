@@ -121,7 +121,9 @@ class ZooKeeperInvariants(Invariants):
                 self.world.fail("stores differ", f"{'after the rollback' if to_zookeeper else 'after the copy'}: {difference}")
 
     def difference_of_stores(self, *, with_states: bool = True) -> str:
-        """Describe one difference between the znode tree and the quorum's log. Returns an empty string if they match."""
+        """Compare the metadata in ZooKeeper with the metadata in the KRaft log, and describe one difference. Returns an empty string if
+        they match.
+        """
         tree, log = (
             {**shared_metadata(image, with_states=with_states), "the next producer id": image.next_producer_id}
             for image in (self._of_tree, self._quorum.loader.image)

@@ -1,4 +1,4 @@
-"""The additional workload of a ZooKeeper mode run: configs, ZooKeeper clients and a migration."""
+"""The parts of a simulation run that are specific to ZooKeeper mode: extra configs, ZooKeeper clients and the migration to KRaft."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ def zookeeper_settings(rng: Random, config: Mapping[str, str]) -> dict[str, str]
         # Frequent snapshots exercise snapshot transfer. If a leader started from a snapshot, any follower that is behind that snapshot must
         # receive a full snapshot too.
         "snapCount": rng.choice(("10", "100", "100000")),
-        # A low limit makes the controller split its changes across several multi requests.
+        # A low limit forces the controller to split its changes across several ZooKeeper multi() requests.
         "jute.maxbuffer": rng.choice(("2048", "1048575")),
     }
 
 
 class ZooKeeperLoad:
-    """The ZooKeeper workload, started on construction.
+    """The simulation's ZooKeeper workload. It starts as soon as this object is created.
 
     :param migration: one of :data:`MIGRATIONS`, or empty.
     """

@@ -58,7 +58,8 @@ class SimMigration:
 
     def _run(self, rolls_back: bool) -> Iterator[str]:
         if rolls_back:
-            # The reversible steps are adding the controllers and restarting each broker twice. The next step cannot be rolled back.
+            # A rollback is possible during the first steps of a migration, which add the controllers and restart each broker twice. The
+            # step after that is irreversible.
             reversible = 1 + 2 * len(self._world.broker_ids)
             for _, move in zip(range(max(self._rng.randint(1, reversible) for _ in range(2))), self._moves(next_move), strict=False):
                 yield from self._make(move)

@@ -25,7 +25,7 @@ SESSION_TIMEOUT: Final = "zookeeper.session.timeout.ms"
 class ZooKeeperWorld(SimWorld):
     """A simulated cluster of brokers and a ZooKeeper ensemble.
 
-    :param controllers: the quorum size for a migration. These nodes join only when the migration adds them.
+    :param controllers: the number of KRaft controllers to use for a migration. They do not join the cluster until the migration adds them.
     :param config: broker and ZooKeeper server configs.
     """
 
@@ -70,7 +70,9 @@ class ZooKeeperWorld(SimWorld):
         return [self.nodes[node_id] for node_id in self.servers if self.nodes[node_id].is_member]
 
     def start(self, within_ms: float = READY_WITHIN_MS) -> None:
-        """Start all member nodes, and wait until the controller has sent the full broker list to every broker."""
+        """Start all nodes that currently belong to the cluster, and wait until the controller has sent the full broker list to every
+        broker.
+        """
         super().start(within_ms)
         self.run_until(self.is_healthy, within_ms, "a controller")
 
@@ -81,7 +83,9 @@ class ZooKeeperWorld(SimWorld):
         return max(leaders)[1] if leaders else None
 
     def active_controller(self) -> int | None:
-        """Return the quorum's active controller or, if there is none, the elected broker with the latest controller epoch."""
+        """Return the active KRaft controller. If there is none, return the broker that was elected controller with the latest controller
+        epoch.
+        """
         if (in_quorum := super().active_controller()) is not None:
             return in_quorum
         controllers = {node_id: node.controller for node_id in self.broker_ids if (node := self.nodes[node_id].node) is not None}
@@ -89,7 +93,9 @@ class ZooKeeperWorld(SimWorld):
         return max(elected)[1] if elected else None
 
     def has_metadata(self, sim: SimNode, image: MetadataImage) -> bool:
-        """Whether a node has caught up. A ZooKeeper mode broker has no metadata offset, so its metadata content is compared instead."""
+        """Whether a node's metadata is up to date. A broker in ZooKeeper mode has no metadata offset, so the metadata itself is compared
+        instead.
+        """
         node = sim.node
         if node is None or sim.spec.mode is MetadataMode.KRAFT or sim.is_controller:
             return super().has_metadata(sim, image)

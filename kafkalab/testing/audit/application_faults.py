@@ -44,7 +44,7 @@ class ApplicationFault:
     name: str
     inject: Callable[[Testbed, Run], Script]
     obstacle: Callable[[Run], str]
-    """Explains why the fault does not apply to the application, or returns an empty string if it applies."""
+    """A callback that returns the reason why the fault cannot be tested on the application, or an empty string if it can be."""
     adds_bad_record: bool = False
     """Whether the fault adds an invalid record to each input topic. Such a fault runs only if the user requests it."""
 
@@ -76,7 +76,7 @@ def _crash_at_commit(testbed: Testbed, baseline: Run, *, is_applied: bool) -> Sc
 
 
 def _release_plain_fetches(testbed: Testbed) -> None:
-    """Release the held share fetches that do not acknowledge any records."""
+    """Release any held ShareFetch requests that carry no acknowledgments."""
     for held in testbed.host.held():
         if not any("acknowledgement_batches" in field.path for field in held.fields):
             # Ignore the error if the client has disconnected in the meantime.
@@ -116,7 +116,7 @@ def _crash(testbed: Testbed, moment: str) -> Script:
 
 
 def _expire_sessions(client: KafkaClient) -> None:
-    """Remove the killed application's members from their groups now, instead of waiting for their sessions to time out."""
+    """Remove the killed application's consumers from their groups now, instead of waiting for their sessions to time out."""
     for group in list_groups(client):
         name = group.group_id
         if group.type == "Share":

@@ -1,4 +1,4 @@
-"""Runs an audit: the fault-free runs, then one run per applicable fault."""
+"""Runs an audit. The application is first run without faults, and then once for each applicable fault."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compares an application's input and output records between a run with a fault and the fault-free runs."""
+"""Compares the records that an application read and wrote under a fault with the records from its fault-free runs."""
 
 from __future__ import annotations
 
@@ -13,7 +13,9 @@ from kafkalab.testing.audit.matching import BY_COUNT, Matcher
 EXAMPLES_MAX: Final = 5
 
 Output = Mapping[Matcher, Counter[str | None]]
-"""The records in one output topic. For each :class:`Matcher`, it holds record counts keyed by the identifier that the matcher extracts."""
+"""The records in one output topic. Each :class:`Matcher` extracts an identifier from every record, and is mapped to the number of times
+that each identifier occurs.
+"""
 
 
 class Expectation(StrEnum):
@@ -78,8 +80,8 @@ class Reference:
     """The expected records for an audit. These are the records that were the same in both fault-free runs."""
 
     records: RunRecords
-    """The expected records. Output records can be identified by several matchers, for example by key or by value. Only the matchers that
-    gave the same result in both fault-free runs are kept, with the most precise first.
+    """The expected records. There are several ways to match output records between runs, for example by key or by value. A matcher is kept
+    only if it gave the same result in both fault-free runs. The most precise matcher comes first.
     """
     doubts: tuple[str, ...] = ()
     """The reasons why a comparison with these records is inconclusive."""
@@ -100,7 +102,7 @@ class Reference:
 
 
 def reference_from(first: RunRecords, second: RunRecords) -> Reference:
-    """Find the records on which two fault-free runs agree, and explain any differences."""
+    """Find the records that are the same in two fault-free runs, and explain any differences between the runs."""
     inputs, outputs, doubts = {}, {}, []
     for topic, progress in first.inputs.items():
         repeated = second.inputs[topic]
@@ -154,8 +156,8 @@ def _compare_output(topic: str, expected: Output, actual: Output, added_records:
         missing, surplus = wanted - written, written - wanted
         duplicated = Counter({identity: count for identity, count in surplus.items() if identity in wanted})
         unexpected = surplus.total() - duplicated.total()
-        # If unexpected records appear in place of the missing records, the field that identifies them varies between runs. For example, it
-        # may contain an offset or the current minute. In that case, try the next matcher.
+        # If the missing records were replaced by unexpected ones, the field used for matching must vary between runs. For example, it may
+        # contain an offset or the current minute. In that case, try the next matcher.
         if not missing or unexpected <= added_records:
             break
     explained = min(added_records, duplicated.total()) if matcher == BY_COUNT else 0

@@ -22,7 +22,7 @@ from kafkalab.testing.audit.testbed import Script, Testbed, describe_request
 OUTAGE_FEED_INTERVAL_S: Final = 1.0
 """The interval between input writes while brokers restart. Writing more slowly spreads the input records over more of the outage."""
 FENCING_WAIT_S: Final = 30.0
-"""The maximum wait for a killed broker to be fenced. If the broker was also the only controller, it is not fenced until it restarts."""
+"""How long to wait for a killed broker to be fenced. If the broker was also the only controller, it is not fenced until it restarts."""
 
 Steps = Iterator[str]
 """An iterator that advances a fault one step at a time and yields a progress message for each step. The caller monitors the application
@@ -41,7 +41,7 @@ class Fault:
     in the fault-free run.
     """
     lack: str
-    """Explains why the fault does not apply to an application that uses none of these APIs."""
+    """The message that explains why the fault is not applicable if the application uses none of the APIs in ``apis``."""
     strike: str
     """A template describing the injected fault, with placeholders for the matched ``request`` and its ``broker``."""
     steps: Callable[[ClusterHost, int], Steps] | None = None
@@ -136,7 +136,8 @@ DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *(fault for fault in APP
 
 
 def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_FAULTS) -> tuple[AnyFault, ...]:
-    """Parse fault lists such as ``lost-answer,killed-leader``. Returns the faults in standard order, or the default if none is given.
+    """Parse lists of fault names, such as ``lost-answer,killed-leader``. Returns the faults in their standard order, or the default set if
+    no names are given.
 
     :raises ValueError: for an unknown name.
     """

@@ -38,7 +38,7 @@ class Feed(NamedTuple):
 
     @property
     def size(self) -> int:
-        """The number of input records to write when the input is finite."""
+        """The number of records to write if the audit uses a fixed amount of input."""
         return self.records or len(self.values) or DEFAULT_RECORDS
 
     def value(self, number: int) -> bytes:
@@ -74,7 +74,7 @@ def parse_feeds(texts: Iterable[str], records: int | None) -> list[Feed]:
 
 @contextmanager
 def feeding(host: ClusterHost, feeds: Sequence[Feed]) -> Iterator[None]:
-    """Produce input records continuously while the ``with`` block runs. The producer uses the cluster host's client id, so it is exempt
+    """Produce input records continuously while the ``with`` block runs. The producer uses KafkaLab's internal client id, so it is exempt
     from fault injection and request capture.
 
     :raises HostError: when a topic cannot be created.

@@ -65,7 +65,9 @@ class FiniteFeed:
         self._writes: list[Future[None]] = []
         self.partitions = retry_on_new(self._client, lambda: {feed.topic: partitions_of(self._client, feed.topic) for feed in feeds})
         self.locations: dict[str, dict[int, tuple[TopicPartition, int]]] = {feed.topic: {} for feed in feeds}
-        """The partition and offset of each written record, by topic and number. Read this only while :attr:`is_writing` is false."""
+        """The partition and offset of each written record, keyed by topic and record number. Read this only while :attr:`is_writing` is
+        false.
+        """
         self.released = 0 if feeds else len(Stage)
         """How many of the three input stages (before, during and after the fault) have been queued for writing."""
 

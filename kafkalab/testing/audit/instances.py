@@ -19,7 +19,7 @@ GRACE_S: Final = 5.0
 
 
 class Interrupted(Exception):
-    """A signal has interrupted the audit."""
+    """Raised when a signal interrupts the audit."""
 
 
 class ShellResult(NamedTuple):
@@ -51,7 +51,7 @@ class Instances:
         return self._trees[-1]
 
     def poll(self) -> int | None:
-        """Return the exit status of an instance that has exited, or None if there is no such instance."""
+        """If any instance of the application has exited, return its exit status. Otherwise, return None."""
         return next((status for tree in self._trees if (status := tree.poll()) is not None), None)
 
     def kill(self) -> None:
@@ -72,7 +72,7 @@ def run_shell(
     """Run a command line in the system shell, with the same environment variables as the application."""
     command = ["sh", "-c", line]
     if sys.platform == "win32":
-        # cmd does not understand escaped quotes in an argument, so the line is passed in a variable.
+        # cmd.exe does not support escaped quotes in an argument, so pass the command line in an environment variable.
         command, templates = ["cmd", "/d", "/c", "%KAFKALAB_AUDIT_COMMAND%"], {**templates, "KAFKALAB_AUDIT_COMMAND": line}
     deadline = time.monotonic() + timeout_s
     with closing(OutputTail()) as output:

@@ -8,7 +8,7 @@ from typing import Final
 
 KEPT_BYTES_MAX: Final = 64 * 1024
 END_WAIT_S: Final = 1.0
-"""The maximum wait for the end of the output. A detached process may keep the pipe open forever."""
+"""How long to wait for EOF on the application's output. A detached process may keep the pipe open forever."""
 
 
 class OutputTail:

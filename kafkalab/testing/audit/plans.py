@@ -25,16 +25,16 @@ class AuditSetup:
     templates: Mapping[str, str]
     feeds: Sequence[Feed]
     watch_s: float
-    """How long an application must be idle to count as finished. If the audit does not supply a fixed set of input records, this is the
-    duration of the fault-free baseline run.
+    """How long an application must be idle before it is considered finished. If the audit does not supply a fixed set of input records,
+    this value is instead the duration of the fault-free baseline run.
     """
     time_limit_s: float
     """The time limit that applies separately to each of three phases: waiting for the application's first Kafka operation, recovering from
     a fault, and processing the remaining input.
     """
     expectation: Expectation | None = None
-    """The delivery guarantee to check. If None, the audit checks at-least-once delivery when the application handles a finite set of
-    records. Otherwise, it checks only that the application recovers.
+    """The delivery guarantee to check. By default (None), the audit checks at-least-once delivery if the application processes a finite set
+    of records. For any other application, it checks only for recovery.
     """
     matchers: Mapping[str, Matcher] = field(default_factory=dict)
     output_topics: Sequence[str] = ()
@@ -59,7 +59,7 @@ class TrialPlan(NamedTuple):
     fault: AnyFault | None
     """The fault to inject, or None to repeat the fault-free run."""
     api: str
-    """The API whose first request triggers a cluster fault."""
+    """The API that triggers a cluster fault. The fault is injected at the application's first request to this API."""
     baseline: Run
     reference: Reference | None = None
     """The records that the run should read and write, or None if records are not compared."""

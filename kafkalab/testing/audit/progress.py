@@ -25,7 +25,7 @@ class Work(StrEnum):
 
 
 WRITING: Final = frozenset({Work.PRODUCE, Work.COMMIT, Work.TRANSACTION})
-"""Operations whose failure loses data unless the application retries them."""
+"""The operations that lose data if they fail and the application does not retry them."""
 WORK_OF: Final = {
     **dict.fromkeys(api_names_with(ApiRole.WRITE), Work.PRODUCE),
     **dict.fromkeys(api_names_with(ApiRole.READ), Work.FETCH),
@@ -65,7 +65,7 @@ def work_done_by(row: Row) -> Work | None:
 
 def subjects_of(row: Row) -> list[str]:
     """Return the groups named in a request, or its partitions if it names no group."""
-    # Prefer the group, because an idle ShareFetch request lists no partitions.
+    # Use the group rather than the partitions where possible, because an idle consumer's ShareFetch requests list no partitions.
     return list(row.groups) or [str(partition) for partition in partitions_of(row)]
 
 
@@ -77,7 +77,7 @@ class Progress:
     def __init__(self) -> None:
         self.has_connected = False
         self.apis: set[str] = set()
-        """The APIs with at least one successful operation."""
+        """The APIs that the application has used successfully at least once."""
         self.commit_apis: set[str] = set()
         self.transactional_ids: set[str] = set()
         self.has_acknowledged_produce = False
@@ -127,7 +127,7 @@ class Progress:
     def steady_work(self, until_ms: float) -> frozenset[Work]:
         """Return the kinds of operation that the application performs regularly.
 
-        The period from its first operation to ``until_ms`` is split in half. An operation is regular if it occurs in both halves.
+        An operation counts as regular if it occurs in both halves of the period between the application's first operation and ``until_ms``.
         """
         middle_ms = ((self.began_ms or until_ms) + until_ms) / 2
         return frozenset(work for work, first_ms in self.first_ms.items() if first_ms < middle_ms <= self.last_ms[work])

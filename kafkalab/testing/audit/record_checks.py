@@ -72,12 +72,12 @@ def check_records(setup: AuditSetup, plan: TrialPlan, case: Case) -> Case:
     adds_records = isinstance(plan.fault, ApplicationFault) and plan.fault.adds_bad_record
     comparisons = reference.compare(run.records, len(setup.feeds) if adds_records else 0)
     case = replace(case, comparisons=comparisons)
-    # Even a transactional application duplicates its output here. Transactions guarantee one result per input offset, and an input record
-    # that was written twice has two offsets.
+    # Duplicate output is expected if the fault duplicates an input record, even in a transactional application. Transactions guarantee one
+    # result per input offset, and the two copies have different offsets.
     is_duplicate_expected = plan.fault is DUPLICATE_RECORD and "EndTxn" in plan.baseline.apis
     allows_duplicates = setup.expectation is not Expectation.EXACTLY_ONCE or is_duplicate_expected
-    # If the application's output can be checked directly, some input may remain uncommitted. The application must still commit at least
-    # once after the fault.
+    # If the application's output can be checked directly, it does not have to commit all of its input offsets. However, it must commit at
+    # least once after the fault.
     has_results = reference.records.outputs or setup.verify
     uncommitted_max = {feed.topic: max(0, len(numbers_in(feed, Stage.AFTER_FAULT)) - 1) for feed in setup.feeds if has_results}
     if found := violations(comparisons, allows_duplicates=allows_duplicates, uncommitted_max=uncommitted_max):

@@ -1,4 +1,4 @@
-"""Records every run of an audit, and keeps the recordings of failed cases."""
+"""Makes a recording of every run in an audit, and keeps the recordings for test cases that fail."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class Recordings:
         return replace(self._options, path=path_of_part(self._path, name), title=name)
 
     def attach(self, case: Case) -> Case:
-        """Return the case with the path of its recording, if the recording is kept."""
+        """Add the recording's path to a test case if the recording is being kept, and return the test case."""
         path = path_of_part(self._path, case.name)
         if case.run is None or not path.exists():
             return case

@@ -1,4 +1,4 @@
-"""The observations from one run of the application."""
+"""Data types that describe what an audit observed during one run of the application."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ class Strike:
     watched_s: float
     """The time from the fault to the end of the run."""
     recovery_s: float | None
-    """The recovery time, or None if the operation never succeeded again."""
+    """How long the application took to recover, or None if the interrupted operation never succeeded again."""
     missing: frozenset[Work] = frozenset()
-    """Recurring operations that the application did not resume."""
+    """The operations that the application normally performs regularly, but did not resume after the fault."""
     at_s: float | None = None
     """The time of the fault, measured from the start of the cluster."""
 
@@ -36,7 +36,7 @@ class Run:
     """The exit status, or None if the audit terminated the application."""
     duration_s: float
     worked_s: float = 0.0
-    """The time from the first operation to the end of the run."""
+    """The time from the application's first Kafka operation to the end of the run."""
     has_connected: bool = True
     apis: frozenset[str] = frozenset()
     commit_apis: frozenset[str] = frozenset()
@@ -44,7 +44,7 @@ class Run:
     steady_work: frozenset[Work] = frozenset()
     strike: Strike | None = None
     obstacle: str = ""
-    """The reason why the fault turned out not to apply."""
+    """If the run showed that the fault does not apply to the application, this explains why."""
     records: RunRecords | None = None
     """The records that the application read and wrote. None if the audit does not compare records, or if the application never stopped
     writing.

@@ -56,7 +56,8 @@ class Testbed:
     def trigger(self, description: str, row: Row | None = None, at_ms: float | None = None, interval_s: float = ROUND_INTERVAL_S) -> None:
         """Record that the fault has been triggered, and continue writing input records.
 
-        :param row: the request that must succeed again. If it is None, any successful operation counts as recovery.
+        :param row: the interrupted request. The application has recovered once the same operation succeeds. If None, any successful
+            operation counts as recovery.
         :param interval_s: the pause between input writes during the fault.
         """
         self.description, self.is_underway = description, True

@@ -68,7 +68,7 @@ class RecordTracker:
             self._inputs, self._end_offsets, self.changed_at = inputs, end_offsets, time.monotonic()
 
     def records(self) -> RunRecords:
-        """Return the records as of the last refresh."""
+        """Return the records that the application had read and written as of the last call to :meth:`refresh`."""
         for partition, end_offset in self._end_offsets.items():
             self._read_output(partition, end_offset)
         return RunRecords(self._inputs, self._outputs)

@@ -26,7 +26,7 @@ CLIENT_TIMEOUT_S: Final = 60.0
 
 
 class ResetFailed(Exception):
-    """The --reset command has failed, so the application's state is unknown."""
+    """Raised when the --reset command fails, which leaves the application in an unknown state."""
 
 
 def run_once(setup: AuditSetup, plan: TrialPlan | None, interrupted: threading.Event) -> Run:

@@ -18,8 +18,8 @@ from kafkalab.testing.audit.progress import WRITING, Work
 from kafkalab.testing.audit.runs import Run, Strike
 
 EARLY_SHARE: Final = 0.8
-"""The threshold for detecting that a fault made an application exit early, as a fraction of the fault-free run's duration. It applies only
-if the application was still running at the end of the fault-free run.
+"""If an application exits before this fraction of the fault-free run's duration has passed, the exit is attributed to the fault. This
+applies only if the application was still running at the end of the fault-free run.
 """
 
 
@@ -46,7 +46,7 @@ class Case:
     comparisons: tuple[Comparison, ...] = ()
     recording: Path | None = None
     rerun: str = ""
-    """The command line that repeats a failed case."""
+    """The command line for rerunning a failed test case."""
 
     def amended(self, verdict: AuditVerdict, reason: str) -> Case:
         """Return the case with a new verdict. The reason is appended to the case's text."""
@@ -98,7 +98,9 @@ def judge_baseline(run: Run) -> Case:
 
 
 def api_to_strike(fault: Fault, baseline: Run) -> str | None:
-    """The API whose first request triggers the fault, or None if the application uses no suitable API."""
+    """Return the API to use as the fault's trigger, or None if the application uses no suitable API. The fault is injected at the first
+    request to that API.
+    """
     if fault.rule.effect is Effect.DROP_RESPONSE and not baseline.has_acknowledged_produce:
         return None
     return next((api for api in fault.apis if api in baseline.apis), None)

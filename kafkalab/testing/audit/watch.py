@@ -136,7 +136,9 @@ class Watch:
     # --- deciding when to stop -------------------------------------------------------------------
 
     def _is_finished(self) -> bool:
-        """Whether there is enough evidence for a verdict on a running application, or the time limit has expired."""
+        """Whether the run can end although the application is still running. This is true once there is enough evidence for a verdict, or
+        the time limit has expired.
+        """
         if self._plan is None:
             return self._is_baseline_finished()
         baseline = self._plan.baseline

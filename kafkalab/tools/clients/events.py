@@ -26,5 +26,5 @@ def content_of(message: Any) -> dict[str, str | None]:
 
 
 def accept_config(call: ToolCall, old: str) -> None:
-    """Accept the deprecated name of ``--command-config``."""
+    """Accept the option ``old`` as a deprecated alias for ``--command-config``."""
     accept_older(call, {old: "command-config"}, notice=HAS_BEEN_DEPRECATED, conflict="Options --{old} and --{new} are mutually exclusive.")

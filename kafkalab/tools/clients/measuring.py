@@ -19,7 +19,7 @@ def random_letters(size: int, chance: random.Random | None = None) -> bytes:
 
 
 def percentile(counts: Counter[int], share: float) -> int:
-    """The value at quantile ``share`` of a histogram, or 0 if the histogram is empty."""
+    """Return a quantile of a histogram, or 0 if the histogram is empty. ``share`` is a fraction, such as 0.99 for the 99th percentile."""
     rank = int(share * counts.total())
     for value in sorted(counts):
         rank -= counts[value]

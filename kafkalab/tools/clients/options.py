@@ -29,7 +29,9 @@ def older(name: str, option: Option) -> Option:
 
 
 def accept_older(call: ToolCall, new_names: Mapping[str, str], *, notice: str, conflict: str) -> None:
-    """Map deprecated options to their new names. ``notice`` and ``conflict`` are per-tool templates with ``{old}`` and ``{new}``."""
+    """Map deprecated options to their new names. ``notice`` is the tool's deprecation warning, and ``conflict`` is its error message if
+    both names are used. Both are templates with ``{old}`` and ``{new}`` placeholders.
+    """
     used = call.which(*new_names)
     for old in used:
         if call.has(new_names[old]):

@@ -30,7 +30,9 @@ _INTERNAL: Final = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_GROUP_STATE_TOPIC)
 
 
 class Receiver(ClientHandle):
-    """Consumes ``--topic`` or ``--include`` as a group member, or ``--partition`` by manual assignment."""
+    """The consumer used by the tools. With ``--topic`` or ``--include``, it subscribes as a group member. With ``--partition``, it assigns
+    the partition manually.
+    """
 
     def __init__(self, call: ToolCall, properties: Mapping[str, str], stop: Stop, **settings: object) -> None:
         self._stop = stop
@@ -139,7 +141,7 @@ class Receiver(ClientHandle):
 
     def _assigned(self, _consumer: object, partitions: list[TopicPartition]) -> None:
         self._has_joined = True
-        # If this fails, librdkafka resolves the start positions itself.
+        # Ignore any errors here, because librdkafka then determines the start offsets itself.
         with suppress(KafkaException):
             if partitions and (first := self._first_positions(partitions)):
                 settings, found = self._settings, {(partition.topic, partition.partition): partition for partition in first}

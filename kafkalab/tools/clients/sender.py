@@ -40,7 +40,9 @@ class Sender(ClientHandle):
         super().__init__(call, Producer, properties, producer_settings(properties, call.hint))
 
     def await_topic(self) -> Iterator[int]:
-        """Wait up to max.block.ms for the topic, and return an iterator over the partitions to send to."""
+        """Wait up to max.block.ms for the topic to appear in the metadata. Return an iterator that gives the partition for each record to
+        send.
+        """
         deadline = time.monotonic() + self.max_block_ms / 1000
         for count in self.look_for(self.topic):
             if not count and (self._stop.status or time.monotonic() > deadline):

@@ -17,7 +17,9 @@ INT_MAX: Final = 2**31 - 1
 _SWITCH: Final = ("true", "false")
 
 Rule = tuple[str, range | tuple[str, ...]]
-"""How to translate a Java property: its librdkafka name (if different), and its valid range or values. An empty tuple allows any string."""
+"""Describes how to translate a Java property. The first element is its librdkafka name, if different. The second is its valid range or
+values, where an empty tuple allows any string.
+"""
 
 _COMMON: Final[Mapping[str, Rule]] = {
     "bootstrap.servers": ("", ()),
@@ -139,8 +141,9 @@ def consumer_settings(properties: Mapping[str, str], hint: Hint) -> Settings:
         # librdkafka cannot mix eager and cooperative assignors. If the list has both kinds, keep only the eager assignors, because the Java
         # consumer uses eager rebalancing in that case.
         settings["partition.assignment.strategy"] = ",".join([name for name in names if name != "cooperative-sticky"] or names)
-    # Override two librdkafka defaults. The default fetch.queue.backoff.ms would pause fetching for a second whenever the queue is full. The
-    # default message.max.bytes would rule out small values of fetch.max.bytes, which must be at least message.max.bytes.
+    # Override two librdkafka defaults. The default fetch.queue.backoff.ms would pause fetching for a second whenever the queue is full.
+    # librdkafka also requires fetch.max.bytes to be at least message.max.bytes, so the default for message.max.bytes would prevent small
+    # fetch sizes.
     return {**settings, "fetch.queue.backoff.ms": 5, "message.max.bytes": 1000}
 
 
@@ -169,7 +172,7 @@ def _translate(properties: Mapping[str, str], own: Mapping[str, Rule], hint: Hin
 def _security(properties: Mapping[str, str]) -> Mapping[str, str]:
     if not any(map(is_security_setting, properties)):
         return {}
-    # Imported lazily: the wire client's modules would double the startup time.
+    # Imported lazily, because loading KafkaLab's own protocol client would double the startup time.
     from kafkalab.tools.frame.client import config_errors, security_of
 
     with config_errors():

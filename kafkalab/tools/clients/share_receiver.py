@@ -26,7 +26,9 @@ _GROUP_SETTING: Final = "kafka-configs.sh --alter --group {group} --add-config s
 
 @contextmanager
 def share_consumer(call: ToolCall, properties: Mapping[str, str], on_acknowledged: OnAcknowledged | None = None) -> Iterator[ShareConsumer]:
-    """Join the share group in ``group.id`` and consume ``--topic``, using separate connections."""
+    """Create a share consumer that joins the group named by ``group.id`` and subscribes to ``--topic``. The consumer opens its own
+    connections.
+    """
     group, topic = properties["group.id"], call.text("topic", "")
     if refused := [name for name in _NOT_FOR_SHARE_GROUPS if name in properties]:
         hint = f"Use a group config instead, for example: {_GROUP_SETTING.format(group=group)}"

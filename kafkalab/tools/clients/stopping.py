@@ -14,11 +14,13 @@ its process group.
 
 
 class Stop:
-    """Records the first signal received in its ``with`` block. A second signal raises :class:`KeyboardInterrupt`."""
+    """A context manager that catches the first signal and records it, so that the tool can shut down gracefully. A second signal raises
+    :class:`KeyboardInterrupt`.
+    """
 
     def __init__(self) -> None:
         self.status = 0
-        """128 + the signal number, or 0 if no signal has been received."""
+        """The exit status: 128 plus the signal number, or 0 if no signal has been received."""
         self.interrupts = False
         """Whether the first signal also raises an exception. Set during blocking calls that cannot poll :attr:`status`."""
         self._first_at = 0.0

@@ -52,7 +52,7 @@ def alter(call: ToolCall, user: str, changes: Changes) -> None:
 
 
 def salted_password(mechanism: str, text: str) -> AlterUserScramCredentialsRequest.Upsertion.Body:
-    """Parse the value of a mechanism in ``--add-config``, and salt its password."""
+    """Parse a SCRAM credential given in ``--add-config``, and compute the salted password."""
     match = re.fullmatch(r"(?:iterations=(-?[0-9]{1,18}),)?password=(.*)", text)
     if match is None:
         # Kafka's tool echoes the invalid value, including the password. This tool does not.
@@ -61,8 +61,8 @@ def salted_password(mechanism: str, text: str) -> AlterUserScramCredentialsReque
     iterations = _ITERATIONS_MIN if match[1] in (None, "-1") else int(match[1])
     if iterations < _ITERATIONS_MIN:
         raise ToolError(f"Iterations {iterations} is less than the minimum {_ITERATIONS_MIN} required for {mechanism}")
-    # Check the iteration count before hashing the password. The controller also rejects an excessive count, but only after the hashing,
-    # which could take hours.
+    # Check the iteration count before hashing the password. The controller would also reject an excessive count, but by then this tool
+    # could have spent hours on the hash.
     if iterations > _ITERATIONS_MAX:
         raise refusal(Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations", hint=f"The maximum is {_ITERATIONS_MAX}.")
     if not match[2]:

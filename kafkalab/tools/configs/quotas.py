@@ -25,7 +25,7 @@ _Entity = tuple[tuple[str, str], ...]
 
 
 def describe(call: ToolCall, entities: Entities) -> None:
-    """Print the quotas of the entities that match."""
+    """Print the quotas for the matching users, clients or IP addresses."""
     found = _quotas(call, entities)
     for entity in java.hash_order(found, _hash_code, capacity=len(found)):
         title = ", ".join(f"{_TITLES[kind]} '{name}'" if name else f"the default {_TITLES[kind]}" for kind, name in entity)

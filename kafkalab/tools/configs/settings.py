@@ -77,8 +77,8 @@ def alter(call: ToolCall, kind: str, name: str, changes: Changes) -> None:
     except BrokerError as e:
         raise refusal(e.error, e.message, hint=_error_hint(call, resource, name, changes, e.error)) from e
     if resource is Resource.BROKER:
-        # A misspelled config name does not cause an error, because brokers accept unknown names for use by plugins. Check for hints even on
-        # success.
+        # Check the config names even though the request succeeded. Brokers accept unknown names because plugins may use them, so a
+        # misspelled name causes no error.
         call.hint(_error_hint(call, resource, name, changes, Errors.NONE))
 
 
@@ -102,8 +102,8 @@ def _names(client: ToolClient, resource: Resource, wanted: str | None = None) ->
         try:
             configured = configured_names(client, resource)
         except (Unsupported, BrokerError):
-            # Listing the groups that have configs fails if the cluster is too old or the user has no cluster permissions. Assume that the
-            # requested group may have configs.
+            # The groups that have configs could not be listed, because the cluster is too old or the user lacks cluster permissions. Assume
+            # that the requested group may have configs.
             configured = [wanted] if wanted else []
         return sorted({*(group.group_id for group in list_groups(client)), *configured})
     return [*map(str, java.hash_order(client.retry(lambda: client.metadata(())).brokers, int)), ""]

@@ -93,7 +93,7 @@ def formatter_of(call: ToolCall) -> Formatter:
 
 
 def group_of(call: ToolCall, file_option: str) -> str | None:
-    """Return the group id, which must be consistent across the options and properties.
+    """Return the group id. If it is set in more than one option or property, all values must match.
 
     As in Kafka, the error message refers to the config file option by its deprecated name.
     """

@@ -48,7 +48,7 @@ _SHORTHANDS: Final = {
     "metadata-expiry-ms": ("metadata.max.age.ms", "300000"),
     "max-block-ms": ("max.block.ms", "60000"),
 }
-"""Maps each shorthand option to the producer property that it sets and to this tool's default value."""
+"""For each option that is shorthand for a producer property, the property's name and this tool's default value for it."""
 _READER_PROPERTY: Final = Option("reader-property", f"Line reader property: {', '.join(PROPERTIES)}.", "KEY=VALUE")
 _OLDER: Final = {"producer-property": options.COMMAND_PROPERTY, "producer.config": COMMAND_CONFIG, "property": _READER_PROPERTY}
 

@@ -1,4 +1,4 @@
-"""Parses lines of text into records, using the properties of Kafka's ``LineMessageReader``."""
+"""Parses lines of text into records. It supports the same properties as Kafka's ``LineMessageReader``."""
 
 from __future__ import annotations
 

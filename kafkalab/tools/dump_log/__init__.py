@@ -16,7 +16,9 @@ if TYPE_CHECKING:
     from kafkalab.tools.dump_log.files import DumpOptions
 
 OWN_PROGRAM: Final = "kafkalab dump-log"
-"""When run under this name, the tool fails on corrupt files and conflicting options."""
+"""The program name that enables stricter checks. When invoked by this name, the tool treats corrupt files and conflicting options as
+errors.
+"""
 _DECODERS: Final = {
     "offsets-decoder": ("offsets", "__consumer_offsets"),
     "transaction-log-decoder": ("transactions", "__transaction_state"),
@@ -34,7 +36,7 @@ def run(call: ToolCall) -> int:
 
 
 def is_wrong_usage(words: Sequence[str]) -> bool:
-    """Whether ``kafkalab dump-log`` rejects a command line."""
+    """Whether ``kafkalab dump-log`` would reject this command line as a usage error."""
     try:
         parse(COMMAND, words, call := ToolCall(OWN_PROGRAM))
         _options(call)

@@ -63,7 +63,7 @@ class DumpOptions:
     decoder: str | None = None
     """``metadata``, ``offsets``, ``transactions``, ``share`` or ``remote``. If None, the decoder is inferred from the directory name."""
     classes: tuple[str | None, str | None] = (None, None)
-    """Kafka's decoder classes for keys and values."""
+    """The names of the Java decoder classes to use for keys and for values."""
     as_json: bool = False
     fails_on_damage: bool = True
     """Whether corrupt data causes a non-zero exit status. Kafka's tool fails only when it cannot read a file."""
@@ -243,7 +243,7 @@ class _Dump:
         options = self._options
         last_offset = -1
         if path.suffix == LOG_SUFFIX:
-            # Offsets before the segment's base offset do not count as a gap.
+            # Start checking for offset gaps at the segment's base offset.
             last_offset = reader.base_offset_of(path) - 1
             self._say(f"Log starting offset: {last_offset + 1}")
         elif path.name == BOOTSTRAP_SNAPSHOT_FILE:
@@ -298,7 +298,9 @@ class _Dump:
         return fields
 
     def _decoder(self, path: Path) -> Decode:
-        """Return the decoder selected by the options, or infer one from the topic in the directory name."""
+        """Return the decoder selected by the options. If none is selected, choose one based on the topic name, which is part of the
+        directory name.
+        """
         name = self._options.decoder
         if name is None and not any(self._options.classes):
             tp = reader.parse_partition_name(path.absolute().parent.name)
@@ -381,7 +383,7 @@ def _must_exist(path: Path) -> None:
 
 
 def _expand(paths: Iterable[Path]) -> Iterable[Path]:
-    """Expand each directory to the recognized files that it contains."""
+    """Replace each directory with the Kafka files that it contains."""
     for path in paths:
         if path.is_dir():
             for below in sorted(path.rglob("*")):

@@ -51,7 +51,7 @@ class ToolCall(Arguments):
             self.terminal.write(sys.stderr, text, style, end)
 
     def layout(self, text: str = "", *, style: Style | None = "bold") -> None:
-        """Print a heading or other layout line. It is omitted with ``--json``."""
+        """Print a line that is only for presentation, such as a heading. It is omitted with ``--json``."""
         if not self.is_json:
             self.print(text, style=style)
 
@@ -67,8 +67,8 @@ class ToolCall(Arguments):
     ) -> None:
         """Print a table with left-aligned columns, sized to their content by default.
 
-        None is printed as ``-``, and ``end`` is appended to the last cell of each line. With ``--json``, each row is printed as an object,
-        and titles such as LOG-END-OFFSET or LogEndOffset become keys such as ``log_end_offset``.
+        None is printed as ``-``, and ``end`` is appended to the last cell in each row. With ``--json``, each row is printed as an object
+        whose keys are the column titles in snake case. For example, LOG-END-OFFSET and LogEndOffset both become ``log_end_offset``.
         """
         import re
 
@@ -85,7 +85,7 @@ class ToolCall(Arguments):
         self.terminal.write(sys.stderr, text, style)
 
     def hint(self, text: str | None) -> None:
-        """Print a cause or fix that Kafka's tool does not mention. Each hint is printed only once."""
+        """Print a hint about the cause of a problem or how to fix it. Kafka's tool prints no such hints. Each hint is printed only once."""
         if text and text not in self._hints:
             self._hints.add(text)
             self.warn(f"Hint: {text}", style="hint")
@@ -112,7 +112,7 @@ class ToolCall(Arguments):
         """Substitute variables in client properties. An unresolved variable is fatal if it is needed for authentication."""
         if not any("${" in value or key.startswith("config.providers") for key, value in properties.items()):
             return properties
-        # Imported lazily, because the package loads all config tables.
+        # Imported lazily, because importing the config package loads all config definitions.
         from kafkalab.client.security import is_security_setting
         from kafkalab.engine.common.config.definition import ConfigError
         from kafkalab.engine.common.config.providers import fill_variables

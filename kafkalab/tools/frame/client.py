@@ -35,7 +35,9 @@ def _seconds(properties: Mapping[str, str], name: str, default_ms: int) -> float
 
 
 def security_of(properties: Mapping[str, str]) -> ClientSecurity:
-    """Extract the TLS and SASL configs from client properties. Credentials fall back to the JAAS file in KAFKA_OPTS."""
+    """Extract the TLS and SASL configs from client properties. If the properties have no credentials, the JAAS file named in KAFKA_OPTS is
+    used.
+    """
     settings = {key: value.strip() for key, value in properties.items()}
     with config_errors():
         if settings.get("security.protocol", "").upper().startswith("SASL") and not settings.keys() & {"sasl.jaas.config", "sasl.username"}:
@@ -64,7 +66,8 @@ class ToolClient(KafkaClient):
     """The client that tools use to connect to brokers. Like Kafka's admin client, it retries for a minute. Scripts rely on these retries to
     wait for a cluster to start.
 
-    :param tell: called with the reason when attempts have been failing for one second, or when a quota throttles a request.
+    :param tell: a callback that receives the reason for a delay. It is called once a request has been failing for one second, or when a
+        quota throttles a request.
     """
 
     def __init__(self, bootstrap: str, properties: Mapping[str, str], tell: Callable[[str], None]) -> None:

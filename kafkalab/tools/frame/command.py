@@ -28,7 +28,7 @@ def report_exception(call: ToolCall, error: ToolError) -> None:
 
 
 def report_on_output(command_name: str) -> Callable[[ToolCall, ToolError], None]:
-    """Return a reporter that prints failures to stdout, with a prefix such as ``Error while executing topic command :``."""
+    """Return a function that prints errors to stdout, with a prefix such as ``Error while executing topic command :``."""
     return lambda call, error: call.print(f"Error while executing {command_name} command : {error.message}", style="bad")
 
 
@@ -39,7 +39,7 @@ class ToolCommand(NamedTuple):
     run: Callable[[ToolCall], int | None] | None = None
     """The function that runs the command. It returns the exit status, where None means 0. Not set for a command that has subcommands."""
     summary: str = ""
-    """The summary of a subcommand. Tool summaries are in ``table.TOOLS``."""
+    """A short description of a subcommand. The descriptions of top-level tools are in ``table.TOOLS``."""
     subcommands: Mapping[str, ToolCommand] = MappingProxyType({})
     argparse: bool = False
     """Whether Kafka's tool uses argparse4j rather than jopt-simple. If so, options may be abbreviated, the last value of a repeated option
@@ -56,7 +56,7 @@ class ToolCommand(NamedTuple):
     passes_rest: bool = False
     """Whether everything from the first positional argument onwards is passed to another program."""
     words: str = ""
-    """The help placeholders for positional arguments, such as ``FILE``."""
+    """The placeholders that represent the positional arguments in the help text, such as ``FILE``."""
     examples: Sequence[str] = ()
     """Example command lines for the help, without the program name."""
     needs_arguments: bool = True

@@ -47,11 +47,11 @@ class Arguments:
         return any(name in names for name, _ in self.given)
 
     def which(self, *names: str) -> list[str]:
-        """The subset of these options that is on the command line."""
+        """Filter the given option names, keeping only the ones that appear on the command line."""
         return [name for name in names if self.has(name)]
 
     def texts(self, name: str) -> list[str]:
-        """All values of an option that may be repeated."""
+        """Return all values given for a repeatable option."""
         return [value for given_name, value in self.given if given_name == name and value is not None]
 
     @overload

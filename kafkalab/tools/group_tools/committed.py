@@ -101,7 +101,9 @@ def _summary(failure: ToolError) -> str:
 
 
 def offset_cells(group: str, partition: TopicPartition, fetched: Any, end: int | None) -> dict[str, Any]:
-    """Build a partition's ``--describe`` table cells. ``fetched`` is the partition's entry in the OffsetFetch response, or None."""
+    """Build the table cells that ``--describe`` prints for a partition. ``fetched`` is the partition's entry in the OffsetFetch response,
+    or None.
+    """
     return {
         "GROUP": group,
         "TOPIC": partition.topic,

@@ -65,7 +65,7 @@ class NewerGroupTool(GroupTool):
             raise self.explain(group, e) from e
 
     def description(self, group: str) -> Any:
-        """A group's entry in the describe response."""
+        """Send a describe request for a group, and return the group's entry in the response."""
         return self.ask(group, self.describing_api, {"group_ids": [group]}, lambda response: response.groups).groups[0]
 
     def state_of(self, group: str) -> str:

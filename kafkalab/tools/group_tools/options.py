@@ -75,7 +75,7 @@ def takes_one_of(call: ToolCall, option: str, *others: str) -> None:
 
 
 def require_mode(call: ToolCall) -> None:
-    """Reject a reset that has neither ``--dry-run`` nor ``--execute``."""
+    """Raise a usage error if an offset reset specifies neither ``--dry-run`` nor ``--execute``."""
     if call.has("reset-offsets") and not call.has("dry-run", "execute"):
         raise UsageError("Option [reset-offsets] takes the option: [execute] or [dry-run]")
 

@@ -58,7 +58,7 @@ class GroupTool(ABC):
     """A tool for one group type. Subclasses implement the type-specific parts."""
 
     kind: ClassVar[str]
-    """``consumer``, ``share`` or ``streams``."""
+    """The group type that this tool manages: ``consumer``, ``share`` or ``streams``."""
     states: ClassVar[Sequence[str]]
     failure_status: ClassVar[int] = 0
     """The exit status that Kafka's tool returns after a failed request."""

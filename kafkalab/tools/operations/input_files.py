@@ -100,7 +100,8 @@ def read_json(path: str, example: str, *, is_versioned: bool = True) -> JsonValu
     """Read a JSON object from a file. ``example`` is included in error hints to show the expected format."""
     text = read_text(path)
     try:
-        # Kafka ignores any text after the first JSON value, such as the "Save this to use as…" line that follows a plan.
+        # Kafka ignores any text after the first JSON value, such as the "Save this to use as…" line that is printed after a reassignment
+        # plan.
         value, end = json.JSONDecoder().raw_decode(text, len(text) - len(text.lstrip()))
         if "{" in text[end:]:
             raise json.JSONDecodeError("A second object follows the first", text, text.index("{", end))

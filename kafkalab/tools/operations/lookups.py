@@ -33,7 +33,7 @@ def brokers_in_service(client: KafkaClient) -> Mapping[int, BrokerMetadata]:
 
 
 def in_service_hint(brokers: Iterable[int]) -> str:
-    """Build the hint shown when a broker id is not among the cluster's online brokers."""
+    """Build the hint that is shown when a broker id does not match any online broker."""
     return f"Online brokers: {commas(sorted(brokers), ', ')}. Stopped and fenced brokers are not included."
 
 
@@ -91,7 +91,7 @@ def error_data(error: ToolError | None) -> dict[str, str | None]:
 
 
 def lenient_status(call: ToolCall, failures: object) -> int:
-    """Return the exit status in cases where Kafka's tool exits with 0 even if the operation fails.
+    """Return the exit status for an operation whose failure Kafka's tool ignores by exiting with status 0.
 
     The status is normally 0, for compatibility. With ``--json``, a failure results in status 1. This cannot break scripts written for
     Kafka, whose tools have no such option.
@@ -100,7 +100,7 @@ def lenient_status(call: ToolCall, failures: object) -> int:
 
 
 def known(number: int) -> int | None:
-    """A numeric response field, or None if it is -1 (no value)."""
+    """Return the value of a numeric response field, or None if it is -1, which means "not set"."""
     return number if number >= 0 else None
 
 

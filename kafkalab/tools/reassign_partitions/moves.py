@@ -121,7 +121,7 @@ def cancel(call: ToolCall) -> None:
     if back := {replica: path for replica, path in dirs.current.items() if replica in dirs.future}:
         _move_between_dirs(call, back, timeout_ms)
     else:
-        # Kafka's tool prints no newline here. Add one only on a terminal or with --json.
+        # Kafka's tool does not end this message with a newline. Add the newline only if stdout is a terminal or --json is given.
         call.print("None of the specified partition moves are active.", end="\n" if call.is_json or sys.stdout.isatty() else "")
     clear_throttles(call, plan)
 

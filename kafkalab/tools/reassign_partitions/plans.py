@@ -91,7 +91,7 @@ def _check_entries(entries: Sequence[tuple[TopicPartition, list[int]]]) -> None:
 
 
 def current_plan(client: KafkaClient, states: Mapping[TopicPartition, PartitionMetadata], in_service: Container[int]) -> PlanFile:
-    """The current assignment as a plan."""
+    """Return the current replica assignment in the form of a reassignment plan."""
     reachable = [
         TopicPartitionReplica(broker, partition) for partition, state in states.items() for broker in state.replicas if broker in in_service
     ]

@@ -39,8 +39,8 @@ QUESTION_S: Final = 1.0
 
 
 def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
-    """Run the node until it stops, and return the exit status. ``say`` receives a ``NODE`` line once the node is listening, and ``READY``
-    once it serves requests.
+    """Run the node until it stops, and return the exit status. The ``say`` callback receives a ``NODE`` line when the node starts
+    listening, and a ``READY`` line when it can serve requests.
     """
     collect_rarely()
     hub, event_log = TelemetryHub(), EventLog(Voice())
@@ -80,7 +80,9 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
 
 
 def warn_of_settings(spec: NodeSpec) -> None:
-    """Log the same startup warnings as the cluster host: configs that have no effect, and listeners reachable from other machines."""
+    """Warn about configs that have no effect and about listeners that other machines can reach. The cluster host logs the same warnings at
+    startup.
+    """
     if spec.is_zookeeper:
         if warning := warning_of_reach(ClusterPlan("", (_plan_of(spec),))):
             _log.warning("%s To allow only local connections, remove clientPortAddress.", warning)

@@ -44,7 +44,7 @@ def _registry() -> Path:
 
 
 class Registration:
-    """Registers the node that runs in this process, until :meth:`close` is called.
+    """Keeps this process's node in the registry of running nodes until :meth:`close` is called.
 
     :raises OSError: when the directory cannot be created.
     """
@@ -99,7 +99,8 @@ def _node_in(folder: Path) -> RunningNode | None:
         _remove(folder)
         return None
     node_id, _, roles = holder.note.partition(" ")
-    # If the lock file contains no node id, the holder is either another process probing the lock or a node that is releasing it.
+    # The lock file may not contain a node id. In that case, the lock is held by a process that is only testing it, or by a node that is
+    # about to release it.
     return RunningNode(folder, int(node_id), frozenset(roles.split(",")), holder.pid) if node_id.isdecimal() else None
 
 

@@ -71,7 +71,7 @@ def configured_directories(config: Path) -> list[Path]:
 
 
 def random_uuid_text() -> str:
-    """A new id in the format of ``kafka-storage random-uuid``."""
+    """Generate a random id in the same format as ``kafka-storage random-uuid``."""
     return uuid_to_text(random_uuid(SystemRandom()))
 
 
@@ -118,7 +118,7 @@ def _formatter(options: FormatOptions) -> Formatter:
 
 
 def _settings(path: Path) -> BrokerConfig:
-    # All other configs are validated when the node starts.
+    # Read only the configs that are needed for formatting. The rest are validated when the node starts.
     return BrokerConfig(
         fill_variables({key: value for key, value, _ in read_properties(path) if key in _READ_KEYS or is_provider_setting(key)})
     )

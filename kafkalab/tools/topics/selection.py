@@ -36,7 +36,7 @@ def by_name(call: ToolCall, metadata: ClusterMetadata) -> list[TopicMetadata]:
 
 
 def by_id(call: ToolCall, metadata: ClusterMetadata) -> list[TopicMetadata] | None:
-    """Like :func:`by_name`, but for ``--topic-id``. Returns None if the id is missing or zero."""
+    """Like :func:`by_name`, but for ``--topic-id``. Returns None if the option is not given or its value is the all-zero UUID."""
     text = call.text("topic-id")
     try:
         if text is None or not (wanted := uuid_from_text(text)).int:

@@ -113,11 +113,11 @@ class ShellSession:
     async def _disconnect(self) -> None:
         self._client.abort()
         await asyncio.gather(*asyncio.all_tasks() - {asyncio.current_task()}, return_exceptions=True)
-        # Yield once, because the sockets close on the next event loop iteration.
+        # Let the event loop run one more iteration, so that it can finish closing the sockets.
         await asyncio.sleep(0)
 
     def _changed(self, change: SessionChange) -> None:
-        # Report the event first, so that it is printed before the output of a waiting command.
+        # Report the event first, so that it is printed before the output of any command that is waiting for the server.
         self._on_event(_STATES.get(change, "SyncConnected"), "None", "null")
         self._is_connected = self._client.is_connected
 

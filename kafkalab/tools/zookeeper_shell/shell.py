@@ -1,4 +1,4 @@
-"""The shell's read loop and session commands."""
+"""The ZooKeeper shell's input loop, and the commands that manage its session."""
 
 from __future__ import annotations
 

@@ -210,7 +210,7 @@ def as_bytes(word: str) -> bytes:
 
 
 class ZnodeCommand(NamedTuple):
-    """A znode command. Its options are derived from its usage line."""
+    """A shell command that operates on znodes. The options it accepts are parsed from its usage string."""
 
     usage: str
     run: Callable[[ZnodeCall], None]

@@ -63,7 +63,9 @@ def tip_of(command: str, code: str) -> str:
 
 
 def party(node_id: int) -> Party:
-    """Convert a node id from the UI model to an argument for a network fault command. In the UI model, -1 stands for the clients."""
+    """Convert a node id to the argument that network fault commands expect. The UI model uses the id -1 to represent clients, so -1 becomes
+    ``"clients"``.
+    """
     return "clients" if node_id == CLIENTS else node_id
 
 

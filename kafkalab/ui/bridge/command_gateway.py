@@ -45,7 +45,7 @@ class Host(Protocol):
         """Start every node."""
 
     def wait_until_ready(self, timeout: float) -> object:
-        """Wait until records can be written."""
+        """Wait until the cluster is ready to accept writes."""
 
     @property
     def bootstrap_servers(self) -> str:
@@ -57,7 +57,7 @@ class Host(Protocol):
 
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
-        """Return each listener's advertised address and which machines can connect to it."""
+        """Return each listener's advertised address, along with the machines that can connect to it."""
 
 
 class Traffic(Protocol):
@@ -77,7 +77,7 @@ class Traffic(Protocol):
         """Stop the clients."""
 
     def close(self) -> object:
-        """Stop, and wait until the clients are closed."""
+        """Stop the demo traffic and wait for its clients to close."""
 
     def set_rate(self, rate_per_s: float) -> None:
         """Set the target rate, in records per second."""
@@ -98,7 +98,7 @@ class SubmittedCommand:
     link: Link
     text: str  # display text, such as "Kill broker 2"
     asked: Call | Several | None = None
-    on_result: Callable[[CommandResult], object] | None = None  # if set, this callback must display failures
+    on_result: Callable[[CommandResult], object] | None = None  # if set, this callback is responsible for showing errors
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,7 +166,7 @@ class CommandGateway(QObject):
     # --- the cluster ---------------------------------------------------------------------------
 
     def start_cluster(self, ready_timeout_s: float = 60.0) -> SubmittedCommand:
-        """Start every node and wait until records can be written."""
+        """Start all nodes and wait until the cluster is ready to accept writes."""
 
         def act() -> None:
             self._host.start()
@@ -200,7 +200,7 @@ class CommandGateway(QObject):
             return ()
 
     def is_open(self) -> bool:
-        """Whether other machines can connect without TLS and SASL."""
+        """Whether the cluster has a PLAINTEXT listener that other machines can connect to."""
         try:
             return any(listener.is_wide and listener.protocol == PLAINTEXT.protocol for listener in self._host.reach)
         except HostError:
@@ -270,7 +270,7 @@ class CommandGateway(QObject):
         return list(self._under_way.values())
 
     def close(self) -> None:
-        """Reject new commands, wait for running commands, and close the demo traffic."""
+        """Stop accepting commands, wait for running commands to finish, and shut down the demo traffic."""
         if self._closed:
             return
         self._closed = True

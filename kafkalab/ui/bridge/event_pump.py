@@ -26,12 +26,14 @@ time for a slow frame.
 IDLE_INTERVAL_MS: Final = int(SAMPLE_INTERVAL_MS)
 """The telemetry poll interval while no events arrive. Polling is then needed only to update the displayed rates."""
 IDLE_AFTER: Final = 60
-"""The number of consecutive polls without events after which polling slows down. Quorum vote animations advance once per poll, so slowing
-down any sooner would make them stutter.
+"""Polling slows down after this many consecutive polls return no events. With a lower value, the animation of quorum votes would stutter,
+because it advances once per poll.
 """
 NEWS_WAIT_S: Final = 5.0
 REST_FACTOR: Final = 3
-"""Each poll is followed by a pause of this multiple of its CPU time, up to the idle interval. This leaves time for input and painting."""
+"""After each poll, pause for the poll's CPU time multiplied by this factor, so that the UI has time to handle input and repaint. The pause
+is capped at the idle poll interval.
+"""
 
 
 class HubReader(Protocol):
@@ -45,7 +47,7 @@ class HubReader(Protocol):
 
 
 def wall_ms() -> float:
-    """Return the current time of the clock used for event timestamps, in ms since the epoch."""
+    """Return the current time in ms since the epoch, using the same clock as event timestamps."""
     return time.time() * 1000.0
 
 
@@ -92,7 +94,7 @@ class EventPump(QObject):
         ).start()
 
     def stop(self) -> None:
-        """Stop polling. Telemetry stays in the hub until polling resumes."""
+        """Stop polling. New telemetry is buffered in the telemetry hub until polling resumes."""
         self._timer.stop()
         with self._signalling:
             self._stopped.set()
@@ -122,7 +124,8 @@ class EventPump(QObject):
             self._timer.setInterval(max(PUMP_INTERVAL_MS, rest_ms))
 
     def _on_telemetry(self) -> None:
-        # Notifications queue up during a slow poll. Polling for each of them would queue even more and freeze the app.
+        # Do not poll on every notification. Notifications pile up during a slow poll, and more would arrive during each extra poll, which
+        # would freeze the app.
         if self.is_running and self._quiet >= IDLE_AFTER and time.monotonic() >= self._rest_until_s:
             self.pump_once()
 

@@ -29,7 +29,7 @@ _IMPAIRMENTS: Final = ("delay", "lose", "slow")
 
 
 class FaultUndo(QObject):
-    """Captures the state before each fault, and pushes an undo step once the fault has taken effect."""
+    """Saves the cluster state before each fault is injected, and adds an entry to the undo stack once the fault has taken effect."""
 
     def __init__(self, cluster: ClusterModel, gateway: CommandGateway, stack: UndoStack) -> None:
         super().__init__(stack)
@@ -72,8 +72,8 @@ def _link_undo_calls(name: str, ends: list[int], cluster: ClusterModel) -> Itera
     if name in _IMPAIRMENTS:
         yield call(name, *map(party, ends), 0)
     elif name != "heal":
-        # The only way to undo a network cut is to heal the link. Skip links that were already cut before this command, because healing
-        # them, even briefly, would deliver their buffered data.
+        # A network partition can only be undone by healing its links. Skip links that were already down before this command, because
+        # healing them even briefly would deliver their buffered data.
         for other in ends[1:] or [node_id for node_id in cluster.nodes if node_id != ends[0]]:
             before = cluster.faults.between(ends[0], other)
             if before is None or not (before.is_cut and before.is_alike):

@@ -8,9 +8,10 @@ from PySide6.QtCore import QSaveFile
 
 
 def replace_file(path: Path, data: bytes) -> None:
-    """Write a whole file. Safe to call from any thread. If the write fails, for example on a full disk, the existing file is unchanged.
+    """Create or replace a file. Safe to call from any thread. If the write fails, for example because the disk is full, the existing file
+    is left unchanged.
 
-    :raises OSError: with the OS error message and the path.
+    :raises OSError: if the write fails. The exception includes the OS error message and the path.
     """
     file = QSaveFile(str(path))
     if not file.open(QSaveFile.OpenModeFlag.WriteOnly) or file.write(data) != len(data) or not file.commit():

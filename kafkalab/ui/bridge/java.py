@@ -25,12 +25,12 @@ class JarsNeed(NamedTuple):
     def fetch(self, progress: Callable[[int, int], object]) -> None:
         """Download the jars.
 
-        :raises HostError: on failure, with advice for the user.
+        :raises HostError: if the download fails. The error includes advice for the user.
         """
         download.fetch_jars(self.missing, progress)
 
     def take_from(self, kafka_folder: Path) -> None:
-        """Take the jars from a Kafka installation.
+        """Use the jars from an existing Kafka installation.
 
         :raises HostError: if the directory does not contain them.
         """

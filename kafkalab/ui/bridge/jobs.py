@@ -38,7 +38,7 @@ class Job:
         self._on_progress = on_progress
         self._on_item = on_item
         self._lock = threading.Lock()
-        self._progress: list[object] = []  # holds the latest value until it is delivered
+        self._progress: list[object] = []  # the latest progress value, if not yet delivered
 
     def cancel(self) -> None:
         """Request cancellation. No more progress, items, results or errors are delivered."""

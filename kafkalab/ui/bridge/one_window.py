@@ -1,7 +1,7 @@
 """Lets a second app instance bring the first instance's window to the front when both use the same data directory.
 
-The first instance listens on a local socket whose name is derived from the directory. Whether the directory is in use is determined by the
-directory's lock, not by the socket.
+The first instance listens on a local socket whose name is derived from the directory path. The socket is not used to detect whether the
+directory is in use. The directory lock serves that purpose.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def socket_name(folder: Path) -> str:
 
 
 class WindowSocket(QObject):
-    """The socket of the app instance that has a data directory open."""
+    """The local socket on which an app instance listens while it has a data directory open."""
 
     raise_asked = Signal()
     """Emitted when a second instance asks to bring this window to the front."""
@@ -44,7 +44,9 @@ class WindowSocket(QObject):
         self._server.newConnection.connect(self._accept)
 
     def listen(self, folder: Path) -> None:
-        """Listen on a directory's socket. The caller holds the directory lock, so no other instance is listening."""
+        """Start listening on the socket for a data directory. No other instance can be listening on it, because the caller holds the
+        directory lock.
+        """
         name = socket_name(folder)
         # Remove any stale socket left behind by a killed instance.
         QLocalServer.removeServer(name)
@@ -57,7 +59,8 @@ class WindowSocket(QObject):
 
     def _accept(self) -> None:
         while (connection := self._server.nextPendingConnection()) is not None:
-            # has_window() connects and sends nothing; raise_window() sends RAISE immediately.
+            # There may be nothing to read, because has_window() connects without sending data. raise_window() sends RAISE as soon as it
+            # connects.
             if not connection.bytesAvailable():
                 connection.waitForReadyRead(WORD_MS)
             if bytes(connection.read(len(RAISE)).data()) == RAISE:

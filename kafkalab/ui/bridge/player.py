@@ -57,18 +57,20 @@ class Player(QObject):
 
     @property
     def at_ms(self) -> float:
-        """The displayed time."""
+        """The point in time that the UI is showing."""
         return self.history.end_ms if self._replay is None else self._replay.at_ms
 
     def show(self, at_ms: float, *, is_event: bool = False) -> None:
-        """Seek to a time, or the nearest recorded time, and pause. ``is_event`` indicates that the time is just after a chosen event."""
+        """Seek to the given time and pause. The time is clamped to the recorded range. Set ``is_event`` when seeking to the moment just
+        after an event.
+        """
         self._event_moment_ms = at_ms if is_event else None
         history = self.history
         if not history.is_empty:
             self._switch(min(max(at_ms, history.start_ms), history.end_ms))
 
     def show_event(self, at_ms: float) -> bool:
-        """Seek to just after the event at this time and pause. Returns False if that time is not in the recorded history."""
+        """Seek to the moment just after an event, and pause. Returns False if the event's time is outside the recorded history."""
         history = self.history
         moment_ms = history.moment_of(at_ms)
         if is_recorded := not history.is_empty and history.start_ms <= moment_ms <= history.end_ms:
@@ -77,7 +79,7 @@ class Player(QObject):
 
     @property
     def is_at_event(self) -> bool:
-        """Whether the displayed time was reached by seeking to an event."""
+        """Whether the user reached the current playback position by jumping to an event."""
         return self.is_past and self.at_ms == self._event_moment_ms
 
     def go_live(self) -> None:
@@ -95,7 +97,7 @@ class Player(QObject):
         self.show(moment_ms if moment_ms is not None else self.history.end_ms if step > 0 else self.history.start_ms)
 
     def pause(self) -> None:
-        """Pause at the displayed time."""
+        """Pause playback at the current position."""
         self.show(self.at_ms)
 
     def play(self) -> None:
@@ -109,7 +111,7 @@ class Player(QObject):
         self.pace_changed.emit()
 
     def set_speed(self, speed: float) -> None:
-        """Play at one of :data:`SPEEDS`."""
+        """Set the playback speed to one of the values in :data:`SPEEDS`."""
         self.speed = speed
         self.pace_changed.emit()
 

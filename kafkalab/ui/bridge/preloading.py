@@ -1,4 +1,5 @@
-"""Preloads slow modules after startup. Otherwise, opening a view for the first time would take almost a second longer.
+"""Preloads modules that are slow to import, once the app has started. Otherwise, opening a view for the first time would take almost a
+second longer.
 
 Modules are imported one at a time in the Qt thread. An import in another thread could race with a view's import, and expose a partially
 initialized package.

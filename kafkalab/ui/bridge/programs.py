@@ -72,7 +72,7 @@ class Programs(QObject):
 
     @property
     def all(self) -> Sequence[ClientProgram]:
-        """All clients, in the order added."""
+        """All built-in clients, in the order they were added."""
         return self.roster.all
 
     def why_not_start(self, added: int = 0) -> str:

@@ -1,4 +1,4 @@
-"""The UI-side proxy of the record reader process (:mod:`kafkalab.records.reader_process`)."""
+"""The UI-side proxy for the record reader process (:mod:`kafkalab.records.reader_process`)."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class RecordReader(QObject):
             process.listen(lambda _kind, said: self.post(partial(self._report, *said)), lambda _: self.post(partial(self._ended, process)))
 
     def open(self, query: RecordQuery, rows: int, listener: ListingListener) -> RemoteListing:
-        """Start listing the first rows of a query."""
+        """Start a record query and request the first ``rows`` results."""
         self.start()
         assert self.process is not None
         number = next(self._numbers)
@@ -122,7 +122,7 @@ class RemoteListing:
         self.process.call(method, self._number, *args).add_done_callback(lambda answer: self._reader.post(partial(deliver, answer)))
 
     def read(self, ranges: Sequence[range], cancel: threading.Event, progress: Progress) -> Iterator[ListedRecord]:
-        """Yield the records in the given row ranges, skipping control records. Blocks, so call it from a job."""
+        """Yield the records in the given row ranges, skipping control records. This method blocks, so call it from a background job."""
         done, total = 0, sum(map(len, ranges))
         for rows in ranges:
             while rows and not cancel.is_set():

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 def replica_logs(gateway: CommandGateway) -> ClusterInterface:
     """Return the interface for reading replica logs from the gateway's cluster.
 
-    :raises HostError: for an attached cluster or a recording.
+    :raises HostError: if the app is showing an external cluster or a recording.
     """
     if not isinstance(host := gateway.host, ClusterInterface):
         raise HostError(translatable("Replica files can only be read in a cluster managed by KafkaLab."))

@@ -24,8 +24,8 @@ __all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot", "read_rows", "all_reques
 PAUSE_MS: Final = 150
 PAUSE_MAX_MS: Final = 1_000
 PAUSE_PER_WORK: Final = 3
-"""Limits the request list's CPU usage to a quarter of a core under load. The pause after an update is that update's CPU time multiplied by
-this factor.
+"""After each update, the request list pauses for that update's CPU time multiplied by this factor. This limits CPU usage to a quarter of a
+core under load.
 """
 RELEASE_AFTER_MS: Final = 60_000
 """The UI frees its copy of the captured requests when no request list has been visible for this long."""
@@ -78,7 +78,7 @@ class RequestFeed(QObject):
         self.listing: RequestListing | None = None
         self.snapshot: Snapshot | None = None
         self.until_ms: Callable[[], float | None] = lambda: None
-        """Returns the time to which the UI is rewound, or None when live."""
+        """A callback that returns the point in time that the UI has been rewound to, or None in the live view."""
         self._host = cast("CapturedRequests", gateway.host)
         self._jobs = jobs
         self._prepare = prepare
@@ -103,7 +103,7 @@ class RequestFeed(QObject):
             self._job.cancel()
 
     def configure(self, *, size_mb: float | None = None, nodes: bool | None = None) -> None:
-        """Change the capture buffer size, or whether inter-node requests are captured."""
+        """Set the size of the capture buffer, or turn the capture of inter-node requests on or off."""
 
         def work(_: Job) -> None:
             # Read the current capture settings, because they may have changed since the last snapshot.
@@ -138,7 +138,8 @@ class RequestFeed(QObject):
 
     def _fail(self, error: Exception) -> None:
         if isinstance(error, HostError):
-            # The cluster may not have started yet. The request list is still valid, because nothing was read. Retry after a pause.
+            # The read can fail because the cluster has not started yet. A failed read leaves the request list intact, so keep the list and
+            # retry after a pause.
             self._worked_ms = PAUSE_MAX_MS
         else:
             self.listing = None

@@ -82,7 +82,7 @@ class Listed:
     is_used_elsewhere: bool = False
     is_of_kafka: bool = False
     is_missing: bool = False
-    """Whether the cluster has run before but its data is no longer in its directory."""
+    """Whether the cluster's data is missing from its directory, even though the cluster has been started before."""
     brokers: int = -1
     size_bytes: int = -1
     problem: str = ""
@@ -102,7 +102,7 @@ class Switcher(QObject):
         self.open_keys: Callable[[], Collection[str]] = tuple
         """Returns the keys of the clusters that are open in any of the app's windows."""
         self.own_addresses: Callable[[], Collection[str]] = tuple
-        """Returns the broker addresses of the clusters that this app runs."""
+        """A callback that returns the broker addresses of all clusters hosted by this app."""
 
     def request(self, switch: Switch) -> None:
         """Open a cluster. If the target is a running ``Lab`` or an external cluster, and this window is already hosting a cluster, the
@@ -114,8 +114,8 @@ class Switcher(QObject):
             self.switch_asked.emit(switch)
 
     def listing(self) -> tuple[list[Listed], list[str]]:
-        """Return two lists: the saved clusters and running labs, and the error messages for entries that could not be read. Do not call
-        this from the Qt thread.
+        """Return two lists. The first holds the saved clusters and running labs. The second holds an error message for each entry that
+        could not be read. Do not call this from the Qt thread.
         """
         entries, problems = self.library.read()
         own = set(self.own_addresses())
@@ -150,7 +150,8 @@ class Switcher(QObject):
             return Listed(entry, is_open, problem=str(error))
 
     def read_compose(self, path: Path) -> tuple[SavedCluster, dict[str, list[str]]]:
-        """Return the cluster that a Compose file describes, and the sections of the report. Do not call this from the Qt thread.
+        """Parse a Compose file. Return the cluster that it defines, and a report for the user, grouped into sections. Do not call this from
+        the Qt thread.
 
         :raises HostError: if the file is invalid or has no cluster that can be started.
         """
@@ -174,7 +175,7 @@ class Switcher(QObject):
 
 
 def tell_window(folder: Path, *, show: bool) -> bool:
-    """Return whether this data directory is open in another app window that can be contacted. If ``show`` is set, bring that window to the
+    """Return whether another app window has this data directory open and is reachable. If ``show`` is set, also bring that window to the
     front.
     """
     try:

@@ -29,7 +29,7 @@ OLD_KEYS: Final = (_OLD_FILTERS, _OLD_LAYOUTS, "templates/", "formats/", "shortc
 
 
 class _FileAccessError(Exception):
-    """The file cannot be read or written; the message says why."""
+    """Raised when the saved items file cannot be read or written. The message gives the reason."""
 
 
 class SavedItems(QObject):
@@ -68,7 +68,7 @@ class SavedItems(QObject):
         self.change({key: value})
 
     def change(self, changes: Mapping[str, object]) -> None:
-        """Save and delete items, and retry earlier changes that could not be saved."""
+        """Apply a batch of updates and deletions. Earlier changes that could not be saved are retried at the same time."""
         self._unsaved.update(changes)
         try:
             if self._unsaved:

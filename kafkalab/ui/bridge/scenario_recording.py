@@ -1,4 +1,4 @@
-"""The UI-side proxy of the process that runs a scenario (:mod:`kafkalab.simulator.scenarios.recording_process`)."""
+"""The UI-side proxy for the process that runs a scenario (:mod:`kafkalab.simulator.scenarios.recording_process`)."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ CANCEL_CHECKED_S: Final = 0.1
 
 
 def recording_of(scenario_id: str, job: Job) -> Recording:
-    """Run a scenario within a job, and return its recording.
+    """Run a scenario as part of a background job, and return the recording that it produces.
 
     :raises ChildEnded: if the process dies.
     """

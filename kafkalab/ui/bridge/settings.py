@@ -13,7 +13,7 @@ from kafkalab.ui.bridge.saved_items import FILE_NAME, OLD_KEYS, SavedItems
 LAYOUT_VERSION: Final = 1
 """Increment this when the docks change. A layout saved with another version is ignored."""
 IDENTIFY_PROCESSES: Final = "identify_processes"
-"""The key of the preference that lets nodes look up the local process behind each connection."""
+"""The settings key that controls whether nodes look up which local process opened each connection."""
 
 
 class WindowSettings:

@@ -1,4 +1,4 @@
-"""Finds a topic's writes, reads and offset commits in the captured requests of a cluster or a recording."""
+"""Searches captured requests for a topic's writes, reads and offset commits. The requests come from a live cluster or from a recording."""
 
 from __future__ import annotations
 

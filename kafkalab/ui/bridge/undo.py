@@ -1,4 +1,4 @@
-"""Undo and redo of the user's changes.
+"""Undo and redo support for changes that the user makes.
 
 ``QUndoStack`` is not used, because it assumes that each step succeeds immediately. Cluster commands take time and can be rejected. In this
 module, a step moves between the undo and redo stacks only after the cluster has confirmed it.
@@ -101,8 +101,8 @@ class UndoStack(QObject):
                         (tr("Redone: {change}") if target is self._done else tr("Undone: {change}")).format(change=step.text)
                     )
             else:
-                # Drop the failed step. A step that can never succeed, for example on a deleted topic, would otherwise block all earlier
-                # steps.
+                # Discard the failed step. Otherwise, a step that can never succeed, such as a change to a deleted topic, would block every
+                # step below it on the stack.
                 self.failed.emit(result)
             self.changed.emit()
 

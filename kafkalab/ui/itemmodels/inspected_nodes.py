@@ -123,7 +123,7 @@ def _epoch(epoch: int) -> str:
 
 
 def _member_details(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact]:
-    """A controller's quorum membership properties."""
+    """Return the inspector rows that describe a controller's membership in the quorum."""
     quorum = model.quorum
     member = quorum.members.get(node_id)
     if member is None:

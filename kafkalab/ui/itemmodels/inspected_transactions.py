@@ -55,8 +55,8 @@ def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: f
 
 
 def stable_offset_facts(model: ClusterModel, partition: Partition, now_ms: float) -> list[Fact]:
-    """Return inspector rows for the last stable offset, which limits how far READ_COMMITTED consumers can read. The rows also name the open
-    transaction that holds this offset back.
+    """Return inspector rows for the last stable offset, which limits how far READ_COMMITTED consumers can read. The rows also identify the
+    open transaction that prevents this offset from advancing.
     """
     if partition.open_producer_id < 0:
         return []
@@ -71,7 +71,7 @@ def stable_offset_facts(model: ClusterModel, partition: Partition, now_ms: float
     holder = model.transaction_of(partition)
     span = format_span(now_ms - partition.held_since_ms)
     if model.attachment is not None:
-        # This is a lower bound, because the transaction may have started before the app connected to the cluster.
+        # The duration is only a lower bound, because the transaction may have started before the app connected to the cluster.
         span = f"≥ {span}"
     if holder is None:
         tip = tr(

@@ -61,7 +61,7 @@ def server_facts(model: ClusterModel, node: Node) -> list[Fact]:
 
 
 def session_facts(model: ClusterModel, node: Node, now_ms: float) -> list[Fact]:
-    """The session properties of a ZooKeeper-mode broker."""
+    """Return the inspector rows that describe a broker's ZooKeeper session."""
     if (sign := model.session_sign_of(node, now_ms)) is None:
         return []
     ensemble = model.ensemble

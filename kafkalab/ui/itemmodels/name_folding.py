@@ -51,6 +51,6 @@ def fold_names(names: Collection[str], start: int = 0) -> list[Branch | str]:
 
 
 def _shared_prefix(names: list[str], separators: str) -> str:
-    """Return the longest shared prefix that ends with a separator and leaves at least one character of each name."""
+    """Return the longest common prefix that ends with a separator and is shorter than every name."""
     shared = names[0][: min(shared_length(names[0], name[:-1]) for name in names)]
     return shared[: max(map(shared.rfind, separators)) + 1]

@@ -38,8 +38,8 @@ def _with_glossary_entries(query: str, matches: list[PaletteEntry], entries: Seq
     """Add matching glossary entries to the search results. An entry matches if it contains the query. Commands and cluster resources that
     also contain the query rank higher.
 
-    If the query is a complete glossary term, they rank higher only if they start with the query. For example, ``broker`` lists a broker
-    first, but ``commit`` lists the glossary entry first.
+    If the query exactly matches a glossary term, other results outrank that term only if they start with the query. For example, typing
+    ``broker`` lists an actual broker first, but typing ``commit`` lists the glossary entry first.
     """
     typed = " ".join(query.casefold().split())
     fits = [
@@ -84,7 +84,7 @@ class PaletteModel(QAbstractListModel):
         self._read: Callable[[str], PaletteEntry | None] = lambda query: None
         self._shown: list[PaletteEntry] = []
         self.preselected = -1
-        """The row that Return runs by default; -1 if none."""
+        """The index of the preselected entry, which runs if the user presses Return, or -1 if there is none."""
 
     def set_entries(self, entries: Sequence[PaletteEntry], read: Callable[[str], PaletteEntry | None] = lambda query: None) -> None:
         """Replace all entries.

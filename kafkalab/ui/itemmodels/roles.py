@@ -22,13 +22,13 @@ ColourRole: Final = int(Qt.ItemDataRole.UserRole) + 14
 NameRole: Final = int(Qt.ItemDataRole.UserRole) + 16
 """Whether the text is a name, which is elided in the middle."""
 RemarkRole: Final = int(Qt.ItemDataRole.UserRole) + 17
-"""A remark that follows the name in a cell, such as a state. If space is limited, the remark is dropped first, and only then is the name
+"""Secondary text that follows the name in a cell, such as a status. If space is limited, this text is dropped before the name is
 shortened.
 """
 BriefRemarkRole: Final = int(Qt.ItemDataRole.UserRole) + 18
-"""A shorter remark to use if the full remark does not fit. If this is empty, the full remark is elided instead."""
+"""A shorter version of the cell's secondary text, used if the full text does not fit. If this is empty, the full text is elided instead."""
 ExpandedRole: Final = int(Qt.ItemDataRole.UserRole) + 19
-"""Whether a tree row is expanded when it gets its first child."""
+"""Whether a tree row expands automatically when its first child is added."""
 SortRole: Final = int(Qt.ItemDataRole.UserRole) + 15
 """The cell's sort key."""
 

@@ -59,18 +59,18 @@ class _Item:
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A fixed sidebar row."""
+    """A predefined navigation entry in the sidebar."""
 
     link: Link
     title: str
     remark: Callable[[], str] = str
     children: Sequence[Place] = ()
-    """The fixed child rows. Not used for the first three top-level rows, whose children are cluster entities."""
+    """The predefined child rows. Not used for the cluster, topic and application sections, whose rows come from the cluster model."""
     rows: Callable[[], Sequence[Place]] | None = None
-    """Dynamic children, used instead of ``children``."""
+    """A callback that generates the child rows dynamically. If set, it is used instead of ``children``."""
     glyph: str = ""
     is_listed: Callable[[], bool] = lambda: True
-    """For a top-level row: whether its section is currently shown."""
+    """A callback that returns whether this sidebar section should be shown. Used only for top-level rows."""
 
 
 class SidebarModel(QAbstractItemModel):
@@ -126,7 +126,7 @@ class SidebarModel(QAbstractItemModel):
                     yield from self.links_under(self._index(child))
 
     def sibling_texts(self, index: Index) -> Iterator[str]:
-        """Yield the texts of all rows that have the same parent as this row."""
+        """Yield the label of each row that has the same parent as this row."""
         for item in self._item(index.parent()).children:
             yield item.face.text
 

@@ -23,7 +23,7 @@ from kafkalab.ui.theme.formats import format_count
 
 
 class Folder(NamedTuple):
-    """The key of a row that groups other rows and has no page."""
+    """Identifies a sidebar folder, which only groups other rows and does not open a page."""
 
     owner: Link | LinkKind
     name: str
@@ -31,7 +31,7 @@ class Folder(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Face:
-    """The display data of a row."""
+    """The data needed to display a sidebar row."""
 
     key: Link | Folder
     text: str
@@ -82,7 +82,7 @@ def node_rows(cluster: ClusterModel, now_ms: float) -> list[Row]:
 
 
 def topic_rows(topics: Sequence[Topic]) -> list[Row]:
-    """Build the rows for topics, with internal topics last. The rows of partitions are added separately."""
+    """Build the topic rows, with internal topics last. Partition rows are added separately."""
     internal = [Row(_topic_face(topic)) for topic in sorted(topics, key=lambda topic: topic.name) if topic.internal]
     return _folded(LinkKind.TOPIC, {topic.name: _topic_face(topic) for topic in topics if not topic.internal}) + internal
 
@@ -91,8 +91,7 @@ def application_rows(cluster: ClusterModel, matches: Callable[[str], bool]) -> l
     """Build the sidebar rows for applications and groups. If all members of a group belong to one application, the group is nested under
     that application. Otherwise, the group is listed separately.
     """
-    # Omit applications for an attached (external) cluster. Nothing is known about them except their group membership, so their pages would
-    # be empty.
+    # Omit applications for an external cluster. Only their group membership is known, so their pages would be empty.
     applications = {} if cluster.attachment else cluster.applications
     groups: dict[str, dict[str, Face]] = {}
     for group in cluster.groups.values():
@@ -179,7 +178,7 @@ def _with_faults(cluster: ClusterModel, face: Face, node: Node) -> Face:
     cuts = sum(link.is_cut for link in cluster.faults.of(node.node_id))
     if not cuts or node.is_down:
         return face
-    # When a node is isolated, every other node also has one cut link. Highlight only the isolated node.
+    # When a node is isolated, each of its peers also loses one link. Highlight only the isolated node, not its peers.
     isolated = 2 * cuts > len(cluster.nodes) - 1
     tone = Tone.WARN if face.tone is Tone.TEXT and isolated else face.tone
     return replace(face, remark=_joined(face.remark, trn("{n} link cut", "{n} links cut", cuts)), tone=tone)
@@ -205,7 +204,7 @@ def _topic_face(topic: Topic) -> Face:
 
 
 def partition_face(partition: Partition, no_leader: Sign) -> Face:
-    """Describe a partition by its leader."""
+    """Build the sidebar row for a partition, which shows the partition's leader."""
     name, leader = str(partition.topic_partition), partition.serving_leader
     lists = (
         (tr("in sync: {brokers}"), partition.isr),

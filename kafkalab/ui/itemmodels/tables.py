@@ -1,4 +1,4 @@
-"""Table models with declarative columns. They are used for changing cluster data, such as connections or partitions."""
+"""Table models with declarative column definitions. They display cluster data that changes over time, such as connections or partitions."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ class Column(Generic[Row]):
     tip: str = ""
     detail: Callable[[Row], str] | None = None  # extra tooltip text
     colour: Callable[[Row], int] | None = None  # topic color index, drawn as a square before the text
-    term: str | None = None  # overrides the header's glossary term id; "" for no term
+    term: str | None = None  # overrides the glossary term linked from the header; "" disables the link
 
     @property
     def right(self) -> bool:

@@ -1,7 +1,7 @@
 """The model of an attached cluster: an external Kafka cluster that the app polls as a client.
 
-This model has less information than the model of a cluster that KafkaLab runs. It does not know why changes happened or how long they took.
-It also misses anything that happens between two polls.
+This model holds less information than the model for a cluster hosted by KafkaLab. It does not record why changes happened or how long they
+took, and it misses anything that happens between two polls.
 """
 
 from __future__ import annotations

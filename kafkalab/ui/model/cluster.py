@@ -67,13 +67,13 @@ from kafkalab.ui.model.timeline.zookeeper import EnsembleNarrator
 
 SPARKLINE_POINTS: Final = 60
 FIRST_ELECTIONS_MS: Final = 5_000.0
-"""How long after startup partitions may be without a leader or followers before this counts as a problem. The first elections are reported
-only after the brokers are unfenced.
+"""The grace period after startup during which a partition without a leader or followers is not treated as a problem. It is needed because
+the initial leader elections are reported only after the brokers are unfenced.
 """
 
 _NO_DEFAULT_ROW: Final = (ContactMade, ContactLost, CommandGiven, ScenarioEnded)
-"""Event types that never get a generic timeline row. Any other event type gets a generic row unless it has its own description or
-handler.
+"""Event types that are excluded from the timeline by default. All other event types get a generic timeline row unless they have their own
+description or handler.
 """
 
 
@@ -146,7 +146,7 @@ class ClusterModel:
         fault_narrator = FaultNarrator(self._timeline, self.failover, self.node_name)
 
         self._is_starting = True  # Set when all brokers are down. Cleared once the brokers have started and leaders have been elected.
-        # The time of the last network fault event. It is saved for use with the updated fault state, which arrives after the event.
+        # The time of the last network fault event. The updated fault state arrives after the event, so the timestamp is kept until then.
         self._links_changed_at_ms = -1.0
         self._sampled_at_ms = -1.0
         self._event_handlers = merge(
@@ -222,7 +222,9 @@ class ClusterModel:
 
     @property
     def is_zookeeper_mode(self) -> bool:
-        """Whether a broker acts as the controller. During a migration, this becomes false before ZooKeeper is removed."""
+        """Whether the cluster runs in ZooKeeper mode, where one of the brokers is the controller. During a migration, this becomes false
+        before ZooKeeper is removed.
+        """
         return self._ensemble_tracker.is_in_charge
 
     @property
@@ -237,7 +239,7 @@ class ClusterModel:
 
     @property
     def user_topics(self) -> list[Topic]:
-        """The topics that are not internal. Displayed totals count only these topics."""
+        """All non-internal topics. Only these topics are included in the totals shown in the UI."""
         return [topic for topic in self.topics.values() if not topic.internal]
 
     @property
@@ -261,7 +263,7 @@ class ClusterModel:
         return count_words(*self._clients.count)
 
     def role_of_server(self, node: Node) -> tuple[str, Tone]:
-        """Return the label and tone for a ZooKeeper server's role. If the server has no role, the label explains why."""
+        """Return the label and color for a ZooKeeper server's role. If the server has no role, the label explains why."""
         if node.state is NodeState.IN_SERVICE and node.node_id in self.ensemble.members:
             return self.ensemble.role_of(node.node_id)
         sign = NODE_SIGNS[node.state]
@@ -303,7 +305,9 @@ class ClusterModel:
         return sorted(self._partitions.hosted_by(node_id), key=attrgetter("topic_partition"))
 
     def transaction_of(self, partition: Partition) -> Transaction | None:
-        """Return the transaction that blocks a partition's last stable offset, or None if no coordinator reports such a transaction."""
+        """Return the transaction that prevents a partition's last stable offset from advancing, or None if no coordinator reports such a
+        transaction.
+        """
         return self._transactions.of_producer(partition.open_producer_id)
 
     def held_back_by(self, transaction: Transaction) -> list[Partition]:
@@ -362,7 +366,7 @@ class ClusterModel:
         return node is not None and node.fenced and any(link.is_cut for link in self.faults.of(broker_id))
 
     def stale_leads(self, broker_id: int) -> int:
-        """The number of partitions for which an isolated broker is a stale leader."""
+        """Return the number of partitions for which an isolated broker still acts as leader even though it has lost leadership."""
         if not self.is_superseded(broker_id):
             return 0
         hosted = self._partitions.hosted_by(broker_id)
@@ -414,7 +418,7 @@ class ClusterModel:
         self._timeline.clear()
 
     def nothing_started(self) -> ChangeSet:
-        """Mark the expected nodes as stopped. Called if startup fails before any node has run."""
+        """Mark all nodes that were about to start as stopped. Called if the cluster fails to start before any node has been launched."""
         change = ChangeSet()
         self._nodes.none_started(self.now_ms, change)
         self._judge()
@@ -607,7 +611,9 @@ class ClusterModel:
         change.parts.add(Part.RATES)
 
     def _counted(self, affected: set[TopicPartition]) -> set[TopicPartition]:
-        """Exclude internal partitions from the count of affected partitions, unless only internal partitions are affected."""
+        """Return the affected partitions that should be reported. Partitions of internal topics are included only if no other partitions
+        are affected.
+        """
         return {partition for partition in affected if not self.topics[partition.topic].internal} or affected
 
     def _judge(self) -> None:

@@ -1,6 +1,6 @@
 """Builds connection instructions for clients on this machine, in containers and on other machines.
 
-Each instruction gives either the bootstrap address or a command that enables access.
+The instructions contain the bootstrap address or, if the clients cannot connect yet, a command that enables access.
 """
 
 from __future__ import annotations

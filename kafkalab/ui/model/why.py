@@ -44,7 +44,7 @@ class CountOf(NamedTuple):
 
 
 class EntryOf(NamedTuple):
-    """Asks what caused a ledger entry, such as a range of lost records. The entry may still be growing."""
+    """Asks what caused a ledger entry, such as a range of lost records. More records may still be added to the entry."""
 
     kind: str
     topic: str

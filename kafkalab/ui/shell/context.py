@@ -61,7 +61,7 @@ class WindowContext(QObject):
     frame_changed = Signal(object)
     """Emits a ``ChangeSet`` for every frame."""
     moment_changed = Signal()
-    """Emitted when the UI jumps to a past time or returns to the live view."""
+    """Emitted when the user jumps to a point in the history or returns to the live view."""
     hiding_changed = Signal()
     """Emitted when diagnoses are hidden or shown again."""
     painted = Signal(float)  # frame time in milliseconds
@@ -82,7 +82,9 @@ class WindowContext(QObject):
         self.window = window
         self.player = Player(live, self, has_cluster=has_cluster)
         cluster = self.cluster = self.player.shown
-        """The model at the displayed time. Seeking replaces the model's components, so views must not keep references to them."""
+        """The cluster model at the point in time being viewed. Seeking replaces the model's components, so views must not keep references
+        to them.
+        """
         self.has_cluster = has_cluster
         """False if the app is showing a recording file."""
         self.recording_words = ""
@@ -109,7 +111,7 @@ class WindowContext(QObject):
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
         self.services = Services()
         self.notice_handlers: dict[str, Callable[[Any], object]] = {}
-        """Handlers for the buttons of notices and diagnoses, keyed by ``NoticeAction.action``."""
+        """Handlers for the buttons in notices and diagnoses, keyed by ``NoticeAction.action``."""
         self.submenus: defaultdict[str, list[Callable[[QMenu, Link], object]]] = defaultdict(list)
         """Functions that add entity-specific entries to a context menu section."""
         self.palette_sources: list[Callable[[], Iterable[PaletteEntry]]] = []
@@ -145,7 +147,7 @@ class WindowContext(QObject):
         return self.player.is_past
 
     def why_not_present(self) -> str:
-        """The message for views that can only show live data; empty while the UI is live."""
+        """The message shown while rewinding by views that support only live data. Empty while the UI is live."""
         if not self.has_cluster:
             return tr("This data is not included in recordings. It requires a running cluster.")
         text = tr("Live data: this tab does not rewind to {time}.")
@@ -199,7 +201,7 @@ class WindowContext(QObject):
     def add_tab(
         self, page: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
     ) -> Tab:
-        """Add a tab to a page. :meth:`show_link` opens this tab for the link kinds listed in ``shows``."""
+        """Add a tab to a page. ``shows`` lists the kinds of entity for which :meth:`show_link` opens this tab."""
 
         def build_content() -> QWidget:
             content = self.adopt(build())
@@ -308,7 +310,7 @@ class WindowContext(QObject):
             self.tell(tr("{time} is outside the recording's time range.").format(time=format_clock_second(at_ms)))
 
     def diagnose(self, link: Link) -> Diagnosis | None:
-        """The combined diagnoses that features report for a link's target."""
+        """Collect the diagnoses from all features for the entity that a link refers to."""
         if self.hides_diagnoses or not self.cluster.exists(link):
             return None
         return combine_diagnoses(*(diagnose(link) for diagnose in self._diagnoses[link.kind]))
@@ -344,7 +346,7 @@ class WindowContext(QObject):
         self.notice_handlers["why"](question)
 
     def show_context_menu(self, link: Link, position: QPoint) -> None:
-        """Select a link's target, and open its context menu at a screen position."""
+        """Select the entity that a link refers to, and open its context menu at the given screen position."""
         self.menu_requested.emit(link, position)
 
     def show_help(self, page: str) -> None:

@@ -1,4 +1,6 @@
-"""Elides text to a width, with a strategy for each kind of text. The results are safe to display: see :func:`visible`."""
+"""Elides text to fit a given width, using a different strategy for each kind of text. The results are sanitized for display with
+:func:`visible`.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +47,7 @@ def shared_length(name: str, other: str) -> int:
 
 
 def fit_among(name: str, others: Iterable[str], metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Elide a name that is displayed alongside ``others``, keeping the words that make the name distinctive."""
+    """Elide a name that is displayed alongside the names in ``others``, keeping the words that distinguish it from them."""
     shown = visible(name)
     if metrics.horizontalAdvance(shown) <= width:
         return shown
@@ -75,15 +77,15 @@ def _by_importance(name: str, differences: set[int]) -> list[int]:
 
 
 def fit_remarked_name(text: str, remark: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Fit a name followed by a remark into the given width. The remark is dropped before the name is shortened. If both were shortened
-    together, the result could look like a different name.
+    """Fit a name and its trailing annotation into the given width. The annotation is dropped before the name is shortened, because eliding
+    them as one string could produce what looks like a different name.
     """
     whole = visible(text)
     return whole if metrics.horizontalAdvance(whole) <= width else fit_name(text.removesuffix(remark), metrics, width)
 
 
 def fit_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Fit a dot-separated list by dropping trailing items rather than eliding an item."""
+    """Fit a list of items separated by " · " into the given width. Trailing items are dropped entirely rather than cut short."""
     shown = visible(text)
     while metrics.horizontalAdvance(shown) > width:
         facts, separator, _ = shown.removesuffix(" …").rpartition(FACT_SEPARATOR)

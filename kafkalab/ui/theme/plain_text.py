@@ -17,7 +17,9 @@ than the screen.
 """
 _LEFT_TO_RIGHT_MARK: Final = "\u200e"
 _CONTROLS: Final = r"\x00-\x1f\x7f-\x9f\u061c\u200f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufeff\ufff9-\ufffc"
-"""Control characters, line separators, bidirectional controls (UAX #9), lone surrogates, and placeholders without a glyph."""
+"""Control characters, line separators, bidirectional controls (UAX #9), lone surrogates, and invisible special characters such as the byte
+order mark.
+"""
 _ACCENTS: Final = r"\u0300-\u036f\u1ab0-\u1aff\u1dc0-\u1dff\u20d0-\u20ff"
 """Unicode combining marks. A tall stack of these marks would overflow into adjacent rows, and no language needs more than three on one
 letter.

@@ -154,7 +154,7 @@ def ink_on(fill: str) -> str:
 
 
 def topic_colour(index: int, theme: Theme) -> str:
-    """Return the color for a topic's creation index. Internal topics (index -1) use the muted color."""
+    """Return a topic's color, given its index in creation order. Internal topics (index -1) use the muted color."""
     return theme.muted if index < 0 else TOPIC_COLOURS[index % len(TOPIC_COLOURS)]
 
 

@@ -34,13 +34,13 @@ class Action:
     Clients.
     """
     bar: str = ""
-    """The top-level menu that lists the action when ``menu`` names a context menu section."""
+    """The menu in the menu bar that also lists this action. Used when ``menu`` refers to a context menu section."""
     order: int = ORDER_OF_OTHERS
     """The position in the menu, from 10 to 99. A separator is inserted where the tens digit changes."""
     submenu: str = ""
     """The title of the menu bar submenu that contains the action. A submenu appears at the position of its first action."""
     on: Collection[str] = ()
-    """The link kinds and page keys whose context menu and ⋯ menu include the action."""
+    """The entity kinds and pages that the action applies to. It appears in their context menus and ⋯ menus."""
     shortcut: str | QKeySequence.StandardKey | None = None
     tip: str | Callable[[], str] = ""
     why_not: Callable[[], str] = str
@@ -50,8 +50,8 @@ class Action:
     label: Callable[[], str] | None = None
     """Returns a dynamic title, for example with the name of the selected node."""
     commands: Collection[str] = ()
-    """The cluster commands that this action runs. A command that is not listed by any action gets a generic action, which prompts for the
-    command's arguments.
+    """The cluster commands that this action runs. If no action covers a command, a generic action is created that prompts for the command's
+    arguments.
     """
     destroys: bool = False
     checkable: bool = False
@@ -85,7 +85,7 @@ class ActionRegistry(QObject):
         self.restriction: Callable[[str], str] = lambda name: ""
         """Given an action id, returns the reason why this cluster does not allow the action, or an empty string if it is allowed."""
         self.why_no_commands: Callable[[], str] = str
-        """Returns why live-only actions are currently disabled; empty if they are enabled."""
+        """Returns the reason why actions that need the live cluster are disabled, or an empty string if they are enabled."""
 
     def add(self, *actions: Action) -> QAction:
         """Register actions, and return the ``QAction`` of the last one."""

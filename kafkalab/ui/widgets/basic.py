@@ -47,7 +47,7 @@ from kafkalab.ui.widgets.term_places import TermPlaces
 DOCK_PADDING = 14
 DOCK_TITLE_HEIGHT = 30
 PRESS_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
-"""The keys that act as a click."""
+"""The keyboard keys that activate a widget in the same way as a click."""
 _HEADINGS = ("page-title", "title", "heading", "strong")
 """Labels with these roles do not underline glossary terms."""
 
@@ -278,8 +278,8 @@ class Chooser(QComboBox):
         self.setItemDelegate(TextDelegate(self))
 
     def offer(self, names: Sequence[str], chosen: str) -> None:
-        """Replace the names and select ``chosen`` if present. No signal is emitted, because the signals report only changes made by the
-        user.
+        """Replace the combo box's items, and select ``chosen`` if it is among them. No signal is emitted, because signals are reserved for
+        changes made by the user.
         """
         with QSignalBlocker(self):
             if tuple(names) != self._names:

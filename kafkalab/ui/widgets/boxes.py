@@ -1,4 +1,4 @@
-"""One-call helpers for creating row and column layouts, scroll areas and page backgrounds."""
+"""Convenience functions for creating row and column layouts, scroll areas and page backgrounds."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ STRETCH: Final = None
 
 
 def vbox(*parts: Part, on: QWidget | None = None, margins: Margins = None, spacing: int = -1) -> QVBoxLayout:
-    """Lay out the parts vertically, installing the layout on ``on`` if given."""
+    """Create a vertical layout with the given items. If a widget is passed as ``on``, the layout is set on that widget."""
     return _filled(QVBoxLayout() if on is None else QVBoxLayout(on), parts, margins, spacing)
 
 
 def hbox(*parts: Part, on: QWidget | None = None, margins: Margins = None, spacing: int = -1) -> QHBoxLayout:
-    """Lay out the parts horizontally, installing the layout on ``on`` if given."""
+    """Create a horizontal layout with the given items. If a widget is passed as ``on``, the layout is set on that widget."""
     return _filled(QHBoxLayout() if on is None else QHBoxLayout(on), parts, margins, spacing)
 
 

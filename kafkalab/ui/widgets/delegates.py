@@ -57,7 +57,7 @@ _colour = lru_cache(maxsize=None)(QColor.fromString)
 
 
 class RowDelegate(TextDelegate):
-    """Draws one cell. The selection is one rounded band across the cells of its row."""
+    """Draws one cell. A selected row is highlighted with a single rounded rectangle that spans all its cells."""
 
     def __init__(self, parent: QObject | None = None, *, padding: int = 8, height: int = ROW_HEIGHT, edge: int | None = None) -> None:
         super().__init__(parent)

@@ -11,8 +11,8 @@ from kafkalab.ui.theme.plain_text import visible_lines
 
 
 class FilterField(QLineEdit):
-    """A filter input. Down and Return move focus to the rows, and Escape clears the filter. *Edit ▸ Find* locates the field by its ``find``
-    property.
+    """A text field for filtering rows. The Down and Return keys move the focus to the rows, and Escape clears the filter. *Edit ▸ Find*
+    locates the field by its ``find`` property.
     """
 
     def __init__(self, rows: QAbstractItemView, tip: str) -> None:

@@ -1,4 +1,6 @@
-"""The base form dialog: fields, a note, a status line for errors and progress, buttons, and background work."""
+"""The base class for form dialogs. It provides fields, a note, a status line for errors and progress, and buttons, and can run work in the
+background.
+"""
 
 from __future__ import annotations
 
@@ -211,7 +213,7 @@ class FormDialog(QDialog):
                 self.setGeometry(area.x(), area.y() + max(0, area.height() - height), self.minimumWidth(), height)
 
     def prefill(self, command: Call) -> None:
-        """Fill the fields with the values of a lesson's command, if this dialog runs that command."""
+        """Prefill the fields with the arguments from a lesson step's command, if this is the dialog for that command."""
 
     # --- checking and submitting ---------------------------------------------------------------------
 

@@ -36,8 +36,8 @@ class FormatStore(QObject):
 
     @property
     def registry(self) -> RegistryAddress | None:
-        """The schema registry used to decode records. This is the cluster's built-in registry, unless the user has entered a different
-        address since that registry started.
+        """The schema registry used to decode records. The cluster's built-in registry is used, unless the user entered another address
+        after it was started.
         """
         if self.own_registry is not None and not self._prefers_entered:
             return self.own_registry

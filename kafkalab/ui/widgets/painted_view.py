@@ -1,7 +1,7 @@
 """The base class for custom-painted views: a cached image, hit regions, and mouse and keyboard handling.
 
-Each frame copies the cached image and draws animations on top. The image is redrawn, partially if possible, when the model reports a
-relevant change.
+On each frame, the view paints the cached image and draws animations on top of it. When the model reports a relevant change, the image is
+redrawn. Where possible, only the affected area is updated.
 """
 
 from __future__ import annotations
@@ -40,7 +40,9 @@ _ARROWS = {
 
 
 class PaintedView(QWidget):
-    """Handles frames and input. Subclasses draw the cached image and the overlay."""
+    """A custom-painted view that handles repainting and input. Subclasses draw the static content, which is cached, and the overlay on top
+    of it.
+    """
 
     selected = Signal(object)  # emits the selected Link
     activated = Signal(object)  # emits the Link on double-click or Return
@@ -73,7 +75,7 @@ class PaintedView(QWidget):
         self.invalidate()
 
     def set_selection(self, link: Link | None) -> None:
-        """Highlight the shared selection."""
+        """Highlight the entity that is currently selected in the app."""
         if link != self.selection:
             self.selection = link
             self.selection_changed()
@@ -106,8 +108,8 @@ class PaintedView(QWidget):
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         self.draw_picture(painter, self.ratio)
         self.draw_overlay(painter)
-        # Invalidate the cached image. Subclasses assume that it holds the most recent output of draw_picture, but that output has just gone
-        # to the export painter instead.
+        # Invalidate the cached image. Subclasses assume that it reflects the last call to draw_picture, but that call drew to the export
+        # painter instead.
         self.invalidate()
 
     def invalidate(self) -> None:
@@ -131,7 +133,7 @@ class PaintedView(QWidget):
         raise NotImplementedError
 
     def draw_overlay(self, painter: QPainter) -> None:
-        """Draw the animated content and the selection rings."""
+        """Draw the animated content and the outlines around selected items."""
 
     def selection_changed(self) -> None:
         """Called after the selection has changed."""
@@ -143,7 +145,7 @@ class PaintedView(QWidget):
     # --- Qt ------------------------------------------------------------------------------------
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Copy the cached image and draw the overlay."""
+        """Paint the cached image, and draw the overlay on top of it."""
         picture = self._picture
         ratio = self.ratio
         if picture is None or picture.devicePixelRatio() != ratio:
@@ -195,7 +197,7 @@ class PaintedView(QWidget):
         self.update()
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Select the entity, or run the action, under the pointer."""
+        """Handle a mouse press. Pressing on an entity selects it, and pressing on a link or button runs its action."""
         region = self._pressed = self.regions.at(event.position())
         if region is None or event.button() not in (Qt.MouseButton.LeftButton, Qt.MouseButton.RightButton):
             super().mousePressEvent(event)
@@ -228,7 +230,7 @@ class PaintedView(QWidget):
         self.context_requested.emit(region.link, place)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Arrow keys move between regions, Return opens, and Space selects."""
+        """Handle keyboard input. The arrow keys move the focus between items, Return opens the focused item, and Space selects it."""
         arrow = _ARROWS.get(Qt.Key(event.key()))
         if arrow is not None:
             origin = self._focus
@@ -254,12 +256,12 @@ class PaintedView(QWidget):
         super().keyPressEvent(event)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Show the keyboard focus."""
+        """Show the keyboard focus indicator."""
         super().focusInEvent(event)
         self.update()
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
-        """Hide the keyboard focus."""
+        """Hide the keyboard focus indicator."""
         super().focusOutEvent(event)
         self.update()
 

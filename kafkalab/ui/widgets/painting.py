@@ -1,4 +1,4 @@
-"""Drawing helpers for the painted views: colours, pens, text, rings and replica chips."""
+"""Drawing helpers for custom-painted views: colors, pens, text, selection outlines and replica badges."""
 
 from __future__ import annotations
 
@@ -134,7 +134,7 @@ def line_rect(left: float, centre_y: float, width: float, height: float = 20.0) 
 
 
 def rounded(painter: QPainter, rect: QRectF, radius: float, fill: str | None, stroke: QPen | None) -> None:
-    """Draw a rounded rectangle with its outline inside."""
+    """Draw a rounded rectangle, keeping its outline within the given bounds."""
     painter.setBrush(colour(fill) if fill is not None else QBrush(Qt.BrushStyle.NoBrush))
     if stroke is None:
         painter.setPen(Qt.PenStyle.NoPen)
@@ -211,7 +211,7 @@ class ChipPainter:
         return pixmap
 
     def _draw_tag(self, painter: QPainter, tag: str, width: float, height: float, *, small: bool) -> None:
-        """Mark replicas that are in the ELR, being added or being removed."""
+        """Draw the symbol that shows that a replica is in the ELR, is being added, or is being removed."""
         theme = self.theme
         size = 8.0 if small else 11.0
         box = QRectF(width - size, 0, size, min(size, height))

@@ -75,11 +75,11 @@ class HitRegions:
         return None
 
     def of(self, link: Link) -> HitRegion | None:
-        """The first region for a link."""
+        """Return the first hit region that represents the linked entity."""
         return next((region for region in self._all if region.link == link and region.action is None), None)
 
     def replicas_of(self, partition: TopicPartition) -> Sequence[HitRegion]:
-        """The regions of a partition's replicas. They are indexed separately, because this is called every frame."""
+        """Return the hit regions for a partition's replicas. A separate index keeps this lookup fast, because it runs on every frame."""
         return self._replicas.get(partition, ())
 
     def next_to(self, origin: HitRegion | None, dx: int, dy: int) -> HitRegion | None:

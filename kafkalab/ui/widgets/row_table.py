@@ -25,14 +25,16 @@ from kafkalab.ui.widgets.term_places import TermPlaces, show_term
 
 FILTER_WIDTH: Final = 200
 SPARE_WIDTH_MAX: Final = 240
-"""The maximum extra width of a name column, in pixels. A wider column would only push the names away from their values."""
+"""The maximum amount of unused table width, in pixels, that is added to the name column. Any more would only push the names away from their
+values.
+"""
 NAMES_WIDTH_GUARANTEED: Final = 260
 """A name column can always grow to this width in pixels, even if that pushes the last columns out of view. It grows further only if there
 is unused space.
 """
 NAMES_SHARE_MAX: Final = 0.5
-"""If the table's last column stretches, a name column can always grow to this fraction of the table width. This limit then replaces
-``NAMES_WIDTH_GUARANTEED``.
+"""The fraction of the table width that the name column is always allowed to use. It applies instead of ``NAMES_WIDTH_GUARANTEED`` when the
+last column stretches to fill the table.
 """
 NAMES_MEASURED_MAX: Final = 200
 
@@ -213,7 +215,7 @@ class RowTable(QTableView):
     def _save_columns(self) -> None:
         if self._kept is not None and not self._is_fitting:
             settings, key = self._kept
-            # Exclude the extra width from the saved state, because the window may be narrower next time.
+            # Save the column widths without the space that was added to fill the table, because the window may be narrower next time.
             spare = self._spare
             self._set_spare(0)
             settings.put(key, self.horizontalHeader().saveState())

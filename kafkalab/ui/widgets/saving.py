@@ -28,8 +28,8 @@ def ask_path(parent: QWidget, name: str, filters: str, chosen: Callable[[Path], 
     dialog.finished.connect(dialog.deleteLater)
 
     def take(text: str) -> None:
-        # Add the file extension here instead of leaving it to Qt. Some native dialogs check for an existing file before the extension is
-        # added, so Qt would return a name that the user never confirmed.
+        # Add the file extension here instead of leaving it to Qt. Some native dialogs check whether the file exists before the extension is
+        # added, so a file could be overwritten without confirmation.
         path, pattern = Path(text), re.search(r"\*(\.\w+)", dialog.selectedNameFilter())
         whole = path if path.suffix else path.with_name(path.name + (pattern[1] if pattern else Path(name).suffix))
         if whole == path or not whole.exists():

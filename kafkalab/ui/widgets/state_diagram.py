@@ -22,7 +22,7 @@ TOP: Final = 30
 LOW_ROW: Final = 60
 MARGIN: Final = 16
 ARROW: Final = 6.0
-APART: Final = 6.0  # spacing of the two arrows between adjacent states
+APART: Final = 6.0  # distance between the forward and backward arrows that connect adjacent states
 
 _LABELS: Final = {
     "Empty": translatable("Empty", "state"),
@@ -45,7 +45,9 @@ Table = Mapping[str, Set[str]]
 
 
 def in_order(table: Table) -> tuple[list[str], list[str]]:
-    """Split the states into two rows: non-terminal states in table order for the upper row, and terminal states for the lower row."""
+    """Split the states into two rows. The upper row has the non-terminal states, in the same order as the transition table, and the lower
+    row has the terminal states.
+    """
     finals = [state for state in table if not any(state in entered_from for other, entered_from in table.items() if other != state)]
     return [state for state in table if state not in finals], finals
 
@@ -64,7 +66,7 @@ def state_label(state: str) -> str:
 class StateDiagram(QWidget):
     """A box-and-arrow state diagram. The current state is drawn as a filled box, and its name is exposed to screen readers.
 
-    :param lower: the states in the lower row, with their columns. Defaults to the terminal states.
+    :param lower: the states to draw in the lower row, and the column for each. Defaults to the terminal states.
     """
 
     def __init__(self, table: Table, parent: QWidget | None = None, *, lower: Mapping[str, int] | None = None) -> None:

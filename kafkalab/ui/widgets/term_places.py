@@ -55,7 +55,8 @@ class TermPlaces(QObject):
 
     To limit clutter, an advanced term is underlined only once per pane, but hovering over any occurrence opens its glossary card.
 
-    :param remark: returns the widget's own text for a point, which defaults to its tooltip. The card includes this text.
+    :param remark: a function that returns extra text to include in the glossary card, given a position in the widget. By default, the
+        widget's tooltip is used.
     """
 
     def __init__(self, widget: QWidget, remark: Callable[[QPoint], str] | None = None) -> None:
@@ -131,13 +132,13 @@ def _pane_of(widget: QWidget) -> QWidget:
 
 
 def _tip_of(widget: QWidget | None) -> str:
-    """The tooltip that Qt would have shown."""
+    """Return the tooltip that Qt would normally show for a widget, which may be inherited from a parent."""
     return "" if widget is None else widget.toolTip() or _tip_of(widget.parentWidget())
 
 
 @cache
 def _alignment_fraction(align: Qt.AlignmentFlag) -> float:
-    """The fraction of a box's spare width that comes before the text."""
+    """Return the fraction of a box's unused width that an alignment leaves to the left of the text."""
     return 1.0 if align & Qt.AlignmentFlag.AlignRight else 0.5 if align & Qt.AlignmentFlag.AlignHCenter else 0.0
 
 

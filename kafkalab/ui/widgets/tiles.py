@@ -34,8 +34,8 @@ class WrappingButton(QPushButton):
 
 
 class Tile(WrappingButton):
-    """A clickable card with a title, a short description and a footer remark. ``mark`` appears next to the title. Screen readers announce
-    the remark but not the mark.
+    """A clickable card with a title, a short description and a footer. ``mark`` is displayed next to the title. Screen readers announce the
+    footer, but not ``mark``.
     """
 
     def __init__(self, title: str, text: str, remark: str, mark: str = "", *, tone: str = "muted", picture: QWidget | None = None) -> None:
@@ -48,7 +48,7 @@ class Tile(WrappingButton):
 
 
 class TileSections(QWidget):
-    """Titled sections of tiles, placed below the ``above`` widgets."""
+    """Displays tiles in sections with headings. The widgets passed as ``above`` are placed before the first section."""
 
     def __init__(self, sections: Sequence[tuple[str, Sequence[Tile]]], *above: Part) -> None:
         super().__init__()

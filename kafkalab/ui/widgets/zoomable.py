@@ -30,7 +30,7 @@ class ZoomablePicture(ScrolledPicture):
         return self._zoom or min(max(self.width() / max(content_width, 1), self.fitted_min), 1.0)
 
     def fit(self) -> None:
-        """Discard the scale that the user chose."""
+        """Reset the user's zoom level, so that the content is scaled to fit the view."""
         self._zoom = None
         self.content_changed()
 

@@ -22,7 +22,7 @@ class RunningConsumer(RunningProgram):
         self._commits_itself = spec.text("enable.auto.commit") == "false"
         self._copier: Copier | None = None
         self._number = 0
-        self._since_commit = 0  # record count, for manual commits
+        self._since_commit = 0  # records processed since the last commit; used when committing manually
         self._committed: dict[int, int] = {}
         """Committed offsets, keyed by partition. Used when librdkafka's statistics omit them, which happens before the first commit and
         after a transactional commit.

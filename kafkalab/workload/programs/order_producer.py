@@ -13,7 +13,7 @@ from kafkalab.workload.programs.producer import RunningProducer
 from kafkalab.workload.programs.spec import ProgramSpec
 
 CUSTOMER_NAMES: Final = ("bob", "joe", "ann", "tom", "sam", "kim", "amy", "ben", "eve")
-"""The record keys. The default partitioner maps three keys to each partition of the demo topic."""
+"""The customer names that are used as record keys. The default partitioner assigns three of them to each partition in the demo topic."""
 PRODUCTS: Final = ("coffee", "tea", "bagel", "juice", "muffin")
 FLUSH_TIMEOUT_S: Final = 2.0
 TOPIC_CHECK_S: Final = 0.01

@@ -10,7 +10,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.workload.programs.spec import ProgramSpec
 
 PARTITIONS: Final = 3
-"""The partition count of a topic created for a built-in client."""
+"""The number of partitions to use when creating a topic for a built-in client."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,8 +69,8 @@ _SAMPLE_READING: Final = {
     "group.id": "demo-billing",
     "auto.commit.interval.ms": "1000",
     "heartbeat.interval.ms": "2500",
-    # This must exceed the broker session timeout plus one heartbeat interval. A killed broker stays in the ISR until its session expires,
-    # which blocks offset commits. The consumer's heartbeats are queued behind those commits.
+    # The consumer's session timeout must exceed the broker session timeout plus one heartbeat interval. A killed broker stays in the ISR
+    # until its session expires. Offset commits are blocked during that time, and the consumer's heartbeats are queued behind them.
     "session.timeout.ms": "20000",
     "max.poll.records": "1000",
 }
@@ -78,11 +78,11 @@ SAMPLE_PRODUCER: Final = ProgramSpec("demo-producer", "producer", "demo-orders",
 SAMPLE_CONSUMERS: Final = tuple(
     ProgramSpec(f"demo-consumer-{number}", "consumer", "demo-orders", _SAMPLE_READING) for number in (1, 2, 3, 4)
 )
-"""The consumers of the demo traffic's first group. There is one more consumer than there are partitions, so one of them is idle."""
+"""The consumers in the first demo group. There is one more consumer than there are partitions, so one of them is idle."""
 SAMPLE_ANALYTICS: Final = ProgramSpec(
     "demo-reader", "consumer", "demo-orders", {**_SAMPLE_READING, "group.id": "demo-analytics", "auto.commit.interval.ms": "3000"}
 )
-"""The only member of the demo traffic's second group. It commits less often, so the two groups show different lag."""
+"""The only consumer in the second demo group. It commits less often than the first group, so the two groups show different lag."""
 
 
 _KEYLESS: Final = {"keys": "0", "rate": "30", "linger.ms": "500"}

@@ -42,7 +42,7 @@ def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str, secu
         partial(RunningProducer, first_number=first_number) if spec.kind == "producer" else RunningConsumer
     )
     if spec.is_shared:
-        # Imported lazily, because the other clients do not need the protocol schemas.
+        # Import lazily, because only the share consumer needs the protocol schemas.
         from kafkalab.workload.programs.share_consumer import RunningShareConsumer
 
         make = RunningShareConsumer

@@ -20,8 +20,8 @@ from kafkalab.workload.programs.spec import ProgramSpec
 FLUSH_TIMEOUT_S: Final = 10.0
 TICK_MIN_S: Final = 0.002
 BUFFERED_RECORDS_MAX: Final = 1_000_000
-"""Limits the number of buffered records, because each record holds a Python callback. With the default buffer size, the byte limit is
-reached first.
+"""The maximum number of buffered records. A limit is needed because each record keeps a Python callback in memory. With the default buffer
+size, the buffer fills up before this limit is reached.
 """
 
 
@@ -35,7 +35,7 @@ class RunningProducer(RunningProgram):
         self._handed_over = 0
         self._in_transaction = 0  # number of records in the open transaction
         self._is_blocked = False
-        self._waits_since_s: float | None = None  # when the next record started waiting for buffer space
+        self._waits_since_s: float | None = None  # when the producer started waiting for buffer space for its next record
         self._all_batches = self._all_batched_records = 0
 
     def run(self) -> None:
@@ -156,7 +156,8 @@ class RunningProducer(RunningProgram):
         )
 
     def _partition(self, statistics: Statistics) -> PartitionReport:
-        # Omit the partition's queue length, because librdkafka reports 0 for records that have moved to a broker thread.
+        # Do not report the partition's queue length. librdkafka stops counting records once they are passed to a broker thread, so it would
+        # show 0.
         return PartitionReport(statistics["partition"], statistics["leader"], self._done[statistics["partition"]])
 
 

@@ -68,7 +68,9 @@ class ClientProgram:
         self._child: ChildProcess | None = None
         self._is_killed = False
         self._first_number = 0
-        """Record numbering continues across producer restarts, so a repeated number always means a duplicate."""
+        """The sequence number of the first record in the current run. Numbering continues across producer restarts, so a repeated number
+        always indicates a duplicate.
+        """
         self._lock = threading.Lock()
 
     @property
@@ -112,7 +114,7 @@ class ClientProgram:
         self._child.call("stop")
 
     def crash(self) -> None:
-        """Kill the client's process without a graceful shutdown. The last statistics that the client reported show what was lost."""
+        """Kill the client's process without a graceful shutdown. Its last statistics report is kept, so the user can see what was lost."""
         if self._child is not None and self.is_alive:
             self._is_killed = True
             self._child.kill()

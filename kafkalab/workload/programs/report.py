@@ -18,13 +18,13 @@ class RecentRecord(NamedTuple):
 
 
 class PartitionReport(NamedTuple):
-    """Statistics for one of a producer's target partitions or one of a consumer's assigned partitions."""
+    """Statistics for one partition that a producer writes to or a consumer is assigned."""
 
     partition: int
-    leader: int  # according to the client's metadata; -1 if none
+    leader: int  # the leader's broker id according to the client's metadata; -1 if there is no leader
     done: int  # number of records delivered or consumed
     lag: int = -1  # number of records that a consumer has not processed yet; -1 if unknown
-    uncommitted: int = 0  # records that a consumer has handled since its last commit
+    uncommitted: int = 0  # number of records that a consumer has processed since its last commit
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,7 +41,7 @@ class ProgramReport:
     buffered_bytes: int = 0  # total size of the buffered values
     buffer_max_bytes: int = 0
     in_flight: int = 0  # number of requests awaiting a response, across all brokers
-    round_trip_ms: float = 0.0  # average over the most recent interval that had any requests
+    round_trip_ms: float = 0.0  # average round-trip time during the last reporting interval in which requests were sent
     throttle_ms: int = 0  # the longest throttle time imposed by any broker since the last report
     batches: int = 0  # number of batches sent since the last report
     batched_records: int = 0  # number of records in the batches sent since the last report

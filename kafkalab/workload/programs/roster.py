@@ -22,7 +22,7 @@ class ProgramRoster:
     """A thread-safe list of built-in clients. Only :meth:`close` blocks. Starting a client is deferred until a later :meth:`advance` call.
 
     :param on_command: called after each command, in the calling thread.
-    :param on_order: called with the client that a text command targets.
+    :param on_order: called when a text command acts on a client, with that client as its argument.
     """
 
     def __init__(
@@ -109,8 +109,8 @@ class ProgramRoster:
         self.stop(program)
 
     def await_topic(self, topic: str) -> bool:
-        """Hold back the clients that use a topic, so that they do not start until :meth:`settle_topic` is called. Returns False if they are
-        already being held back.
+        """Prevent the clients that use a topic from starting until :meth:`settle_topic` is called. Returns False if they are already
+        waiting for that topic.
         """
         with self._lock:
             is_new = topic not in self._awaited_topics

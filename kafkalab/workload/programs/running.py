@@ -50,7 +50,7 @@ class RunningProgram(ABC):
             "error_cb": self.take_error,
             # Silence librdkafka's log. Lost connections are expected here, and error_cb already reports them to the UI.
             "log_level": 0,
-            # Detect restarted brokers and new partitions quickly, while the user is still watching.
+            # Detect restarted brokers and new partitions quickly, so that the user does not have to wait to see the client react.
             "reconnect.backoff.max.ms": 1_000,
             "topic.metadata.refresh.interval.ms": METADATA_REFRESH_MS,
             "metadata.max.age.ms": 900_000,
@@ -60,8 +60,8 @@ class RunningProgram(ABC):
         self._done: Counter[int] = Counter()  # record counts, keyed by partition
         self._failed = 0
         self._recent: list[RecentRecord] = []
-        """The most recent records, kept as a heap ordered by sequence number. Delivery order is not used because deliveries are reported
-        batch by batch, so the latest deliveries may all come from one partition.
+        """The most recent records, kept in a heap ordered by sequence number. Deliveries are reported one batch at a time, so keeping the
+        most recently delivered records instead could show only one partition.
         """
         self._error = ""
         self._error_at_ms = 0.0

@@ -21,7 +21,7 @@ _FLAG: Final = ("true", "false")
 
 @dataclass(frozen=True, slots=True)
 class ProgramSetting:
-    """A setting whose value is a choice, an integer within ``bounds``, or free text."""
+    """The definition of a client setting. Its value is one of a fixed set of choices, an integer within ``bounds``, or free text."""
 
     name: str
     default: str

@@ -24,8 +24,8 @@ POLL_S: Final = 0.5
 
 
 class RunningShareConsumer(RunningProgram):
-    """A built-in share consumer. On shutdown, it releases unprocessed records and leaves the group. A record counts as done once the broker
-    confirms the record's acceptance.
+    """A built-in share consumer. On shutdown, it releases unprocessed records and leaves the group. A record is counted as consumed once
+    the broker confirms that it was accepted.
     """
 
     def __init__(self, spec: ProgramSpec, bootstrap_servers: str, send: Callable[[ProgramReport], None]) -> None:

@@ -35,7 +35,7 @@ class _SeenProduce(NamedTuple):
 
 
 class NeverCommits(ClientDiagnosis):
-    """Detects a consumer that receives records as a member of a group in which no offsets are being committed."""
+    """Detects a consumer that is receiving records while its group commits no offsets."""
 
     kind = "never-commits"
     title = translatable("Never commits")
@@ -55,7 +55,8 @@ class NeverCommits(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._committing: Recent[str, None] = Recent()
-        self._sent: Recent[tuple[Client, str], _SeenProduce] = Recent(200)  # first record delivery, keyed by client and group
+        # Tracks when each client first received records, keyed by client and group.
+        self._sent: Recent[tuple[Client, str], _SeenProduce] = Recent(200)
 
     def on_request(self, seen: Seen) -> None:
         row = seen.row
@@ -116,8 +117,8 @@ class CommitsEachRecord(ClientDiagnosis):
     COMMITS_MIN: Final = 20
     KAFKA_GO_COMMITS_MIN: Final = 500
     KAFKA_GO_WAITING_SHARE_MIN: Final = 0.25
-    """kafka-go commits after each record by default. Show a hint only if the commits slow the consumer down while it reads a large
-    backlog.
+    """The minimum fraction of its time that a kafka-go consumer must spend waiting for commits. kafka-go commits after each record by
+    default, so a hint is shown only if this slows down the processing of a large backlog.
     """
     FETCHES_KEPT_MAX: Final = 64
     SPACING_MS_MAX: Final = 500
@@ -126,7 +127,7 @@ class CommitsEachRecord(ClientDiagnosis):
         super().__init__(cluster)
         self._offsets: Recent[tuple[ConnectionId, str, int], int] = Recent()
         self._runs: Recent[ConnectionId, _CommitRun] = Recent()
-        # the offsets that, if committed, would leave part of a fetch uncommitted
+        # Offset ranges inside recent fetches. A commit in one of these ranges covers only some of the fetched records.
         self._mid_fetch: Recent[tuple[Client, str, int], deque[range]] = Recent()
 
     def on_request(self, seen: Seen) -> None:
@@ -202,7 +203,7 @@ class CommitsBackwards(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._commits: Recent[tuple[str, str, int], _Commit] = Recent(10_000)
-        self._void_ms: Recent[tuple[str, str], float] = Recent()  # group or topic -> time up to which commits are ignored
+        self._void_ms: Recent[tuple[str, str], float] = Recent()  # For each group or topic, commits up to this time are ignored
 
     def on_request(self, seen: Seen) -> None:
         for part in seen.partitions if seen.row.groups else ():
@@ -226,8 +227,8 @@ class CommitsBackwards(ClientDiagnosis):
                 )
 
     def on_event(self, event: Event) -> None:
-        # Ignore earlier commits once a group is empty. Tools and the KafkaLab app can then change its offsets, and the app's requests are
-        # not captured. Store the event's timestamp, because the event may be processed before the requests that preceded it.
+        # Once a group is empty, stop comparing against its earlier commits. Its offsets can now be changed by tools or by KafkaLab itself,
+        # whose requests are not captured. Use the event's timestamp as the cutoff, because older requests may be processed after the event.
         if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
             self._void_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
@@ -285,8 +286,8 @@ class AssignedTwice(ClientDiagnosis):
             self._commits[key] = (source, commit)
             if other == source or other.connection not in self.cluster.connections:
                 continue
-            # Compare at the lower of the two committed offsets. This avoids reporting a consumer that takes over at the committed offset,
-            # even if its predecessor had fetched further.
+            # Check whether both consumers fetched the record just before the lower of their committed offsets. This avoids reporting a
+            # consumer that simply resumes from the committed offset, even if the previous consumer had fetched beyond it.
             end = min(before.offset, commit.offset)
             readers, other_readers = self._readers(source, part, end), self._readers(other, part, end)
             if readers and other_readers and len(readers | other_readers) > 1:

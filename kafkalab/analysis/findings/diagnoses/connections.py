@@ -113,7 +113,7 @@ class ReconnectStorm(ClientDiagnosis):
         self.report(burst.client, text, subject=row.cause.value, proof=[burst.first, seen.id], severity="warning" if is_refused else "hint")
 
     def _open_connections(self, family: Client) -> int:
-        """Count a client family's open connections, at most once per round."""
+        """Count the open connections from clients that match a client id pattern. The count is computed at most once per analysis round."""
         if self._counted_ms != self.cluster.now_ms:
             self._counted_ms = self.cluster.now_ms
             self._open = Counter(Client.of(connection).family for connection in self.cluster.connections.values())
@@ -210,8 +210,8 @@ class LeakedConnections(ClientDiagnosis):
     def _evaluate(self, family: Client, connections: dict[ConnectionId, _OpenConnection]) -> None:
         idle = [connection for connection, usage in connections.items() if self._is_idle(connection, usage)]
         node_id, count = max(Counter(connection[0] for connection in idle).items(), key=lambda item: item[1], default=(-1, 0))
-        # Count a connection as busy only if it is still in use long after it was opened. Newly leaked connections are not yet old enough to
-        # count as idle, but must not count as busy.
+        # Count a connection as busy only if it is still in use long after it was opened. Otherwise, a connection that has only just been
+        # leaked would look busy.
         busy = sum(
             usage.used_ms - usage.opened_ms >= self.IDLE_MS and self.cluster.now_ms - usage.used_ms < self.IDLE_MS
             for usage in connections.values()
@@ -319,7 +319,7 @@ class ThrottledClient(ClientDiagnosis):
         ApiKey.FETCH: "consumer_byte_rate",
         **dict.fromkeys((ApiKey.CREATE_TOPICS, ApiKey.CREATE_PARTITIONS, ApiKey.DELETE_TOPICS), "controller_mutation_rate"),
     }
-    """The quota assumed for each API until the connection's telemetry reports the actual quota."""
+    """The quota type that each API is assumed to be throttled by, until telemetry reports the actual type for the connection."""
     apis = tuple(_QUOTAS)
     WINDOW_MS: Final = 60_000
     WARNING_FROM_MS: Final = 1_000
@@ -329,7 +329,7 @@ class ThrottledClient(ClientDiagnosis):
         self._bursts = Bursts()
 
     def on_request(self, seen: Seen) -> None:
-        # With acks=0, there is no response that contains the throttle time. The broker still delays the next request, so use that delay
+        # With acks=0, there is no response to read the throttle time from. The broker still delays the next request, so use that delay
         # instead.
         throttle_ms = round(seen.row.timing.throttled_ms) if seen.response is None else seen.response.throttle_time
         if throttle_ms <= 0:

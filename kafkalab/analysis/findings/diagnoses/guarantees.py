@@ -1,4 +1,4 @@
-"""Diagnoses client configs that give up Kafka's ordering or isolation guarantees."""
+"""Diagnoses client configs that weaken Kafka's ordering or isolation guarantees."""
 
 from __future__ import annotations
 
@@ -80,8 +80,8 @@ def _contains(transaction: TransactionRange, batch: _TransactionalBatch) -> bool
 
 
 class OrderingAtRisk(ClientDiagnosis):
-    """Detects two threats to record ordering: acks=0 writes to one partition over concurrent connections, and retries that reordered
-    records.
+    """Detects two ways in which records can be reordered: acks=0 writes to one partition over concurrent connections, and retries that
+    arrived out of order.
     """
 
     kind = "ordering-at-risk"
@@ -93,7 +93,7 @@ class OrderingAtRisk(ClientDiagnosis):
     explained_by = ("retries-without-idempotence",)
     apis = (ApiKey.PRODUCE,)
     OVERLAP_MS: Final = 20
-    """Writes that are further apart than this are unlikely to overtake each other."""
+    """Writes that are further apart than this are unlikely to be reordered."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)

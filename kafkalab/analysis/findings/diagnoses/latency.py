@@ -22,7 +22,7 @@ DELAY_MS_MIN: Final = 900
 
 
 class SlowFetch(ClientDiagnosis):
-    """Detects records that wait on the broker because the consumer asks for more bytes than are available."""
+    """Detects fetches that are delayed because the consumer's minimum fetch size exceeds the available data."""
 
     kind = "slow-fetch"
     title = translatable("Fetches delayed by minimum fetch size")
@@ -63,7 +63,7 @@ class _Sender:
     """The time at which the producer last finished waiting for a broker."""
     late_batches: int = 0
     pauses_ms: deque[float] = field(default_factory=lambda: deque(maxlen=5))
-    """The producer's idle time before each request in the latest series of single-record Produce requests."""
+    """How long the producer was idle before each Produce request. Covers only the latest run of single-record requests."""
 
 
 class SlowSend(ClientDiagnosis):
@@ -79,7 +79,7 @@ class SlowSend(ClientDiagnosis):
     BATCHES_MIN: Final = 3
     SINGLE_DELAY_MS_MIN: Final = 5_000
     KAFKA_GO_PAUSE_MS: Final = (1_000, 1_009)
-    """The range of pauses between Produce requests that indicates kafka-go's default BatchTimeout.
+    """Pauses in this range between Produce requests suggest that the producer uses kafka-go's default BatchTimeout.
 
     kafka-go sets record timestamps at send time, so the timestamps do not reveal how long the records waited.
     """

@@ -50,7 +50,7 @@ def _stopped_polling(cluster: ClusterMirror, member: SeenMember) -> bool:
 
 
 class _Removal(ClientDiagnosis):
-    """Base class for diagnoses of a member's removal from its group.
+    """Base class for diagnoses that explain why a member was removed from its group.
 
     The finding stays active while the client is connected and has not rejoined.
     """
@@ -85,9 +85,9 @@ class MaxPollInterval(_Removal):
     events = (RebalanceStepped,)
     CLOSES_WITHIN_MS: Final = 1_000
     LIBRDKAFKA_CLOSES_WITHIN_MS: Final = 250
-    """A librdkafka consumer normally closes in about 5 ms."""
+    """The time allowed for a librdkafka consumer to disconnect after leaving its group. Closing normally takes about 5 ms."""
     JOINS_WITHIN_MS: Final = 500
-    """The maximum assumed delay between a consumer's last poll and its join request."""
+    """A consumer is assumed to send its join request within this time after its last poll."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)

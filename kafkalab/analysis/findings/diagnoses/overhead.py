@@ -21,7 +21,7 @@ from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 
 @dataclass(slots=True)
 class _Succession:
-    """A series of consecutive connections. Each was opened after the first use of the previous connection."""
+    """A series of connections in which each connection was opened only after the previous one had been used."""
 
     client: Client
     connections: deque[ConnectionId] = field(default_factory=lambda: deque(maxlen=200))

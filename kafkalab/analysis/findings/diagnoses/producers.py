@@ -44,7 +44,8 @@ class ProducerPerRecord(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._only: Recent[ConnectionId, tuple[str, RequestId] | None] = Recent()  # None if multiple records were sent
+        # The only write on each connection, or None if the connection sent multiple records.
+        self._only: Recent[ConnectionId, tuple[str, RequestId] | None] = Recent()
         self._last_closed: Recent[tuple[Client, str], tuple[int, float]] = Recent()  # node id and monotonic close time
         self._bursts = Bursts()
 
@@ -119,7 +120,8 @@ class _Unconfirmed:
     write: _SeenWrite
     max_timestamp: int
     prints: Counter[int]
-    lost_on: ConnectionId | None  # the connection on which the response was lost; later batches on it are pipelined, not retries
+    # The connection on which the response was lost. Later batches on this connection were pipelined, so they are not retries.
+    lost_on: ConnectionId | None
 
 
 class DuplicatesByRetry(ClientDiagnosis):
@@ -138,9 +140,11 @@ class DuplicatesByRetry(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._unconfirmed: Recent[tuple[Client, str, int], _Unconfirmed] = Recent(100)
-        self._confirmed: Recent[tuple[Client, str, int, int], tuple[float, RequestId]] = Recent()  # key includes the batch CRC
-        self._totals: Recent[tuple[Client, str], Counter[bool]] = Recent(200)  # counts of certain and possible duplicates
-        self._after_work: Recent[int, bool] = Recent()  # keyed by rule id; cached because the rule may be deleted later
+        # Acknowledged batches, keyed by client, topic, partition and batch CRC.
+        self._confirmed: Recent[tuple[Client, str, int, int], tuple[float, RequestId]] = Recent()
+        self._totals: Recent[tuple[Client, str], Counter[bool]] = Recent(200)  # the number of confirmed and suspected duplicates
+        # Caches each rule's after_work flag by rule id, because the rule may be deleted later.
+        self._after_work: Recent[int, bool] = Recent()
 
     def on_event(self, event: Event) -> None:
         assert isinstance(event, RuleChanged)
@@ -163,7 +167,7 @@ class DuplicatesByRetry(ClientDiagnosis):
             if earlier is not None and earlier.lost_on != seen.connection and header.base_timestamp <= earlier.max_timestamp:
                 doubled = earlier.prints & self._fingerprints(part)
                 earlier.prints -= doubled
-                # If the capture truncated the batch, one fingerprint (the batch CRC) represents all its records.
+                # If only part of the batch was captured, use the batch CRC as a single fingerprint for all its records.
                 count = header.record_count if header.crc in doubled else doubled.total()
                 self._report(seen.client, part, count, earlier.write, write)
             if is_confirmed:

@@ -54,7 +54,7 @@ class _ProgressDiagnosis(OutcomeDiagnosis):
         return self._inspections[key]
 
     def _main_suspect(self, reading: Reading, candidates: list[Progress]) -> tuple[Progress, Inspection]:
-        """Choose the partition to report, preferring a partition with an unusual record."""
+        """Choose which partition to report. Partitions that contain an unusual record take priority."""
         inspected = [(progress, self._inspect(reading, progress)) for progress in candidates[:PARTITIONS_INSPECTED_MAX]]
         return min(inspected, key=lambda pair: (pair[1].odd is None, pair[0].partition))
 
@@ -96,8 +96,8 @@ class NoProgress(_ProgressDiagnosis):
     explains = ("never-commits",)
     explained_by = (*REJECTIONS, *GROUP_FAILURES, "same-offset", "open-transaction", "throttled")
     ODD_STALL_MS: Final = 10_000
-    """The stall threshold for a consumer that stopped exactly at a record that differs from its neighbors. The value is twice the usual
-    auto-commit interval.
+    """How long a consumer may be stalled before it is reported, if the record it stopped at differs from the surrounding records. The value
+    is twice the usual auto-commit interval.
     """
     STALL_MS: Final = 30_000
     RECOVERY_MS: Final = 45_000
@@ -290,8 +290,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
     explains = ("never-commits", "quits-after-batch")
     explained_by = (*REJECTIONS, "max-poll-interval", "same-instance-id")
     STARTS_MIN: Final = 3
-    """The number of consumer starts at the same offset that triggers a finding. One replay is normal after a crash, so two starts are
-    enough only if the second run also ends without progress.
+    """How many times a consumer must start at the same offset before it is reported. Rereading records once after a crash is normal, so a
+    second start is reported only if that run also ends without making progress.
     """
 
     def review(self) -> None:

@@ -1,4 +1,4 @@
-"""Diagnoses consumer problems from fetch offsets."""
+"""Diagnoses consumer problems by examining the offsets that consumers fetch."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ LATEST: Final = -1
 """The ListOffsets timestamp that requests the latest offset."""
 
 _Reader = tuple[Client, str, int]
-"""Client, topic and partition."""
+"""Identifies a partition's consumer as a (client, topic, partition) tuple."""
 
 
 class _Position(NamedTuple):
@@ -42,7 +42,7 @@ class OpenTransaction(ClientDiagnosis):
     lasts_ms = 0
     apis = (ApiKey.FETCH,)
     OPEN_MS_MIN: Final = 1_000
-    """Shorter transactions are ignored, because every transaction blocks consumers briefly."""
+    """The minimum time that a transaction must be open to be reported. Every transaction blocks consumers briefly."""
     SILENT_MS_MAX: Final = 30_000
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -124,7 +124,8 @@ class BeganAtEnd(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._starts: Recent[_Reader, _Start] = Recent()
-        self._skipped: Recent[tuple[Client, str, str], dict[int, int]] = Recent(100)  # per client, group, topic and partition
+        # The number of skipped records in each partition, keyed by client, group and topic.
+        self._skipped: Recent[tuple[Client, str, str], dict[int, int]] = Recent(100)
         self._began: Recent[_Reader, int] = Recent()  # the offset at which each consumer started
 
     def still_holds(self, finding: Finding) -> bool:

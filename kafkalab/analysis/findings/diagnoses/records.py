@@ -39,7 +39,8 @@ class _Spread:
 
     since_ms: float
     starts: dict[int, int]  # partition -> offset at since_ms
-    writers: dict[int, tuple[Client, RequestId]] = field(default_factory=dict)  # partition -> latest client and request
+    # Maps each partition to the client and request that last wrote to it.
+    writers: dict[int, tuple[Client, RequestId]] = field(default_factory=dict)
     keys: Counter[tuple[int, bytes]] = field(default_factory=Counter)
     requests: int = 0
     size_bytes: int = 0
@@ -168,7 +169,8 @@ class _KeyPlacement(NamedTuple):
 class KeyInTwoPartitions(ClientDiagnosis):
     """Detects a key that is written to two partitions because producers use different hash functions.
 
-    Both partition numbers must be the result of a known hash function, so explicitly chosen partitions are not reported.
+    A key is reported only if known hash functions explain both partition numbers. This excludes producers that choose partitions
+    explicitly.
     """
 
     kind = "key-in-two-partitions"
@@ -264,7 +266,8 @@ class KeysIgnored(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._first: Recent[tuple[Client, str, str, int], tuple[int, RequestId]] = Recent(5_000)  # by client, instance, topic and key hash
+        # Where each record key was first written, keyed by client, instance, topic and key hash.
+        self._first: Recent[tuple[Client, str, str, int], tuple[int, RequestId]] = Recent(5_000)
         self._resized: Recent[str, None] = Recent()  # topics whose keys may have moved because the partition count changed
 
     def on_event(self, event: Event) -> None:
@@ -327,7 +330,7 @@ class TopicByTypo(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._asked: Recent[str, _RequestedTopic] = Recent(100)
-        self._near: Recent[str, str] = Recent(100)  # created topic -> similar older topic
+        self._near: Recent[str, str] = Recent(100)  # Maps each new topic to an existing topic with a similar name
 
     def still_holds(self, finding: Finding) -> bool:
         return finding.topic in self.cluster.topics and self._near.get(finding.topic) in self.cluster.topics

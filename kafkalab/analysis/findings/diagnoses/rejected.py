@@ -25,7 +25,7 @@ from kafkalab.engine.telemetry.ring import ClosingCause
 
 _WORK_APIS: Final = frozenset(EVERY_API).difference(apis_with(ApiRole.HANDSHAKE, ApiRole.REPORT))
 _CHANGING_ROLES: Final = (ApiRole.WRITE, ApiRole.COMMIT, ApiRole.ACKNOWLEDGE, ApiRole.TRANSACTION, ApiRole.ADMIN)
-"""The request types for which a client loses work if it gives up after an error.
+"""The request types that change state. If a client gives up on one of these requests after an error, the change is lost.
 
 Fetches and lookups are excluded, because healthy clients also abandon them, for example during a rebalance.
 """
@@ -46,7 +46,8 @@ class RejectedRequest(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._rejections = Rejections()
-        self._waiting: set[tuple[Client, str]] = set()  # errors of connected clients that a successful retry can still resolve
+        # Errors that may still be resolved by a retry, because the client is still connected.
+        self._waiting: set[tuple[Client, str]] = set()
 
     def on_request(self, seen: Seen) -> None:
         self._rejections.learn(seen)
@@ -182,8 +183,9 @@ class RejectedConnection(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._closings: Recent[tuple[Client, str], _ClosedConnection] = Recent(200)  # keyed by client and the broker's explanation
-        self._accepted_ms: Recent[Client, float] = Recent()  # when each client family last opened a connection that worked
+        # Closed connections, keyed by client and by the broker's reason for closing them.
+        self._closings: Recent[tuple[Client, str], _ClosedConnection] = Recent(200)
+        self._accepted_ms: Recent[Client, float] = Recent()  # The time of the last successful connection for each client id pattern
 
     def on_request(self, seen: Seen) -> None:
         row = seen.row

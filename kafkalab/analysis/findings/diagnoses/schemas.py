@@ -22,8 +22,8 @@ from kafkalab.engine.telemetry.schema_failures import SchemaNotFound, SchemaReje
 _STREAMS_TOPICS: Final = ("-changelog", "-repartition")
 _STREAMS_JOIN_TOPICS: Final = ("-subscription-registration-", "-subscription-response-")
 _EXEMPT_HEADERS: Final = ("apicurio.", "kafka_dlt-", "__connect.errors.", "__streams.errors.")
-"""Records with these header prefixes are not checked. They either identify their schema in another way or are dead letters, which keep
-their original bytes.
+"""Records are not checked if they have a header with one of these prefixes. Such records either identify their schema in another way, or
+were copied unchanged to a dead letter queue.
 """
 
 
@@ -37,7 +37,7 @@ class _WrittenRecords(NamedTuple):
 
     def place(self, record: Record) -> str:
         name = f"{self.topic}-{self.partition}"
-        # With acks=0, there is no response that contains the offset.
+        # With acks=0, there is no response to read the offset from.
         if self.base_offset < 0:
             return name
         return translatable("{partition} at offset {offset}").format(partition=name, offset=self.base_offset + record.offset)
@@ -68,7 +68,7 @@ def _topic_of(cluster: ClusterMirror, subject: str) -> str:
 
 
 class RejectedSchema(ClientDiagnosis):
-    """Reports a schema that the registry did not register."""
+    """Reports a schema that the registry rejected."""
 
     kind = "rejected-schema"
     title = translatable("Schema rejected")
@@ -91,7 +91,7 @@ class RejectedSchema(ClientDiagnosis):
 
 
 class _Suspect(NamedTuple):
-    """A write of data that appears to have an unknown schema id."""
+    """A produced key or value that appears to start with an unknown schema id."""
 
     client: Client
     topic: str
@@ -103,8 +103,8 @@ class _Suspect(NamedTuple):
 class UnknownSchemaId(ClientDiagnosis):
     """Detects a schema id that the registry does not have.
 
-    Binary data can look like a schema id. A producer is therefore reported only if the topic has a subject, or once a consumer has
-    requested the id. If the write was not observed, the consumer is reported instead.
+    Arbitrary binary data can be mistaken for a schema id. The producer is therefore reported only if a subject is registered for the topic,
+    or a consumer has looked up the id. If the write was not observed, the consumer is reported instead.
     """
 
     kind = "unknown-schema-id"
@@ -153,8 +153,8 @@ class UnknownSchemaId(ClientDiagnosis):
         self.report(client, text, subject=event.subject, topic=topic, severity=severity)
 
     def _report_writer(self, suspect: _Suspect, schema_id: str) -> None:
-        # The schema id is part of the record's contents, so use the placeholder whose value is removed when a recording is saved without
-        # record contents.
+        # The schema id comes from the record itself. Use the placeholder that is redacted when a recording is saved without record
+        # contents.
         text = translatable("{client} wrote a value with schema ID {key} to {place}, but that ID is not in the registry.")
         if suspect.part == "key":
             text = translatable("{client} wrote a key with schema ID {key} to {place}, but that ID is not in the registry.")

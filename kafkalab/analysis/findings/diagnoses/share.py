@@ -31,7 +31,7 @@ class _FailedDeliveryDiagnosis(ClientDiagnosis):
 class PoisonRecord(_FailedDeliveryDiagnosis):
     """Detects a record that reached its delivery limit.
 
-    Expired locks are handled by :class:`LocksExpire`, because they also affect valid records.
+    Failures caused by expired locks are left to :class:`LocksExpire`, because a lock can expire even if nothing is wrong with the record.
     """
 
     kind = "poison-record"
@@ -72,7 +72,7 @@ class PoisonRecord(_FailedDeliveryDiagnosis):
 class LocksExpire(_FailedDeliveryDiagnosis):
     """Detects a share consumer that held records until their acquisition locks expired.
 
-    Such a consumer was still connected, because disconnecting releases the records immediately.
+    The consumer must still have been connected, because its records would have been released immediately if it had disconnected.
     """
 
     kind = "locks-expire"

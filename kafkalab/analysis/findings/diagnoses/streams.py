@@ -1,4 +1,4 @@
-"""Diagnoses why a Streams application, or one of its threads, processes nothing."""
+"""Diagnoses why a Streams application, or one of its threads, is not processing any records."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ DETAIL_LENGTH_MAX: Final = 500
 
 
 class _NotReady(ClientDiagnosis):
-    """Base class for diagnoses of an error status that the group coordinator returns to Kafka Streams threads.
+    """Base class for diagnoses that report an error status sent by the group coordinator to Kafka Streams threads.
 
     A thread fails soon after it receives such a status, so the finding is kept after the thread has exited.
     """
@@ -31,7 +31,7 @@ class _NotReady(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._sources: Recent[str, dict[str, int]] = Recent(FINDINGS_PER_KIND_MAX)  # group -> source topic partition counts
+        self._sources: Recent[str, dict[str, int]] = Recent(FINDINGS_PER_KIND_MAX)  # The partition counts of each group's source topics
 
     def still_holds(self, finding: Finding) -> bool:
         """Keep the finding active while the source topics are unchanged, because the application would fail again."""
@@ -171,7 +171,8 @@ class LongRestore(_StreamThreadDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._since_ms: Recent[str, dict[str, float]] = Recent(200)  # keyed by group, then by member id
+        # When each restore was first seen, keyed by group and then by member id.
+        self._since_ms: Recent[str, dict[str, float]] = Recent(200)
 
     def texts(self, name: str, group: GroupLevel) -> dict[str, str]:
         cluster = self.cluster

@@ -59,7 +59,7 @@ class NeverSent(_RunDiagnosis):
     """
     WINDOW_MS: Final = 10_000
     LOOKUPS_MIN: Final = 5
-    """The number of repeated successful lookups after which a producer is assumed to be waiting for something that is missing from the
+    """If a producer repeats a successful metadata lookup this many times, it is assumed to be waiting for something to appear in the
     metadata.
     """
 
@@ -173,7 +173,9 @@ class UnreadRecords(_RunDiagnosis):
     severity = "hint"
     explained_by = (*REJECTIONS, "began-at-end", "offset-out-of-range", "open-transaction")
     WAIT_MS_MIN: Final = 2_000
-    """The minimum wait that is reported. This excludes tools that look up specific records and exit without waiting for more."""
+    """How long a consumer must have waited for records before it can be reported. This excludes tools that read specific records and then
+    exit immediately.
+    """
 
     def review(self) -> None:
         for instance in self._latest_runs():
@@ -199,7 +201,8 @@ class UnreadRecords(_RunDiagnosis):
             advice = translatable("To read existing records, seek to the earliest offset, or see {setting}.")
             self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_evidence(consumer))
         elif reading.partitions.keys() == {0} and starts.keys() - {0}:
-            # Report only partition 0, which several libraries read by default. Reading any other single partition is probably deliberate.
+            # Report the consumer only if the partition it read is partition 0, which is the default in several libraries. Any other
+            # partition was probably chosen deliberately.
             text = translatable(
                 "{client} read only partition 0 of {topic}. The topic has {count} partitions, and there are records in other partitions."
             )
@@ -296,7 +299,9 @@ class UnacknowledgedAtExit(_RunDiagnosis):
 
 
 class NeverLeft(_RunDiagnosis):
-    """Detects a process that has exited while its consumer still holds partitions. Static members and Kafka Streams do this by design."""
+    """Detects a process that exited while partitions were still assigned to its consumer. This is expected for static members and Kafka
+    Streams.
+    """
 
     kind = "never-left"
     title = translatable("Exited without leaving the group")

@@ -122,7 +122,7 @@ class _Referral:
     node_id: int
     address: str
     reached_at: str
-    is_elsewhere: bool  # the responding broker advertises a different address than the client connected to
+    is_elsewhere: bool  # The broker's advertised address differs from the address that the client connected to
     group: str = ""
     lookups: int = 0
 
@@ -169,7 +169,7 @@ class AddressNotReached(ClientDiagnosis):
         connected = self.cluster.clients() if self._referrals else set()
         for client, referral in list(self._referrals.items()):
             waited_ms = self.cluster.now_ms - referral.first_ms
-            # Clients close and reopen the bootstrap connection, so a client is considered gone only after a long time.
+            # Keep tracking a disconnected client for a while, because clients often close and reopen their bootstrap connection.
             if client not in connected and waited_ms > self.warns_after_ms:
                 del self._referrals[client]
             elif (

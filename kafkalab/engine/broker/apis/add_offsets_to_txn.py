@@ -1,4 +1,4 @@
-"""AddOffsetsToTxn, versions 0 to 4: adds a group's partition of ``__consumer_offsets`` to a transaction.
+"""AddOffsetsToTxn, versions 0 to 4: adds the ``__consumer_offsets`` partition for a group to a transaction.
 
 v1 sends the response before throttling the client. v2 can return PRODUCER_FENCED. v3 is flexible. v4 can return TRANSACTION_ABORTABLE.
 Clients with transaction version 2 do not send this request, because the group's coordinator adds the partition (KIP-890).

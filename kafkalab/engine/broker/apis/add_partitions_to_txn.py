@@ -1,8 +1,8 @@
 """AddPartitionsToTxn, versions 0 to 5: adds partitions to transactions.
 
-v1 sends the response before throttling the client. v2 can return PRODUCER_FENCED. v3 is flexible. From v4 on, brokers send this request for
-a batch of transactions, either to add a partition that a producer writes to or only to verify that it was added (KIP-890). v5 can return
-TRANSACTION_ABORTABLE (KIP-890).
+v1 sends the response before throttling the client. v2 can return PRODUCER_FENCED. v3 is flexible. Starting with v4, the request is sent by
+brokers and can cover multiple transactions. A broker uses it either to add a partition on a producer's behalf, or just to verify that the
+partition has been added (KIP-890). v5 can return TRANSACTION_ABORTABLE (KIP-890).
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ def authorize(access: Access, request: AddPartitionsToTxnRequest) -> AddPartitio
 def handle(
     services: BrokerServices, ctx: RequestContext[AddPartitionsToTxnResponse.Body], request: AddPartitionsToTxnRequest
 ) -> AddPartitionsToTxnResponse.Body | None:
-    """Respond when all transactions have a result."""
+    """Respond once every transaction in the request has been processed."""
     if ctx.version < BATCHED_FROM:
         producer = ProducerIdAndEpoch(request.v3_and_below_producer_id, request.v3_and_below_producer_epoch)
 

@@ -1,4 +1,4 @@
-"""AlterPartition, versions 2 and 3: a partition's leader changes its ISR.
+"""AlterPartition, versions 2 and 3: sent by a partition leader to change the ISR.
 
 v2 identifies topics by id. v3 adds the broker epoch of each ISR member (KIP-903), so that a replica that has restarted in the meantime
 cannot join the ISR unnoticed.
@@ -31,8 +31,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import AlterPartitionRequest, AlterPartitionResponse
 
 CAUSES_KEPT: Final = 256
-"""The number of cached explanations for ISR changes. A broker usually catches up on hundreds of partitions together, so the same
-explanation is needed many times.
+"""The size of the cache of explanations for ISR changes. A broker usually catches up on hundreds of partitions at the same time, so the
+same explanation is needed many times.
 """
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)

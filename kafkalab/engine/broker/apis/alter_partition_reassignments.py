@@ -104,7 +104,8 @@ def _reassign(
         if len(present) != len(wanted):
             raise ApiError(Errors.INVALID_REPLICATION_FACTOR, f"The replication factor is changed from {len(present)} to {len(wanted)}")
     removing = tuple(sorted(set(partition.replicas) - set(wanted)))
-    # Replicas from an ongoing reassignment stay in adding_replicas, even though they are already in the replica list (KIP-455).
+    # Replicas that an ongoing reassignment is still adding remain in adding_replicas, even though they are already in the replica list
+    # (KIP-455).
     adding = tuple(sorted(set(wanted) - (set(partition.replicas) - set(partition.adding_replicas))))
     target = PartitionTarget(replicas=wanted + removing, removing=removing, adding=adding)
     return controller.elections.change(topic, partition_id, target)
@@ -118,7 +119,8 @@ def _cancel(
     replicas = tuple(replica for replica in partition.replicas if replica not in partition.adding_replicas)
     isr = tuple(member for member in partition.isr if member not in partition.adding_replicas)
     if not isr:
-        # The whole ISR would be removed, so the first remaining replica would have to become the leader even though it is out of sync.
+        # Cancelling would remove every in-sync replica, so the first remaining replica would have to become the leader through an unclean
+        # election.
         if not replicas:
             raise ApiError(Errors.INVALID_REPLICA_ASSIGNMENT, "Invalid replica assignment: addingReplicas contains all replicas.")
         if not controller.elections.unclean_allowed(topic.name):

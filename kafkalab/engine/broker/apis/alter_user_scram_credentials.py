@@ -1,7 +1,7 @@
 """AlterUserScramCredentials, version 0: sets and deletes users' SCRAM credentials (KIP-554, RFC 5802).
 
-Clients send the salted password. Only the two keys derived from it are stored, and the password cannot be recovered from them. Credentials
-never appear in logs or responses.
+Clients send the salted password. The cluster stores only two keys derived from it, which cannot be used to recover the password.
+Credentials never appear in logs or responses.
 """
 
 from __future__ import annotations

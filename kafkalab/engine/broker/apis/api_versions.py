@@ -39,10 +39,10 @@ authorize = anyone
 
 
 def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest) -> ApiVersionsResponse.Body:
-    """Return the APIs of the listener on which the request arrived."""
+    """Return the APIs supported by the listener that received the request."""
     release = None if isinstance(services, ControllerServices) else release_for(services.release, ctx.client_id)
     if release is not None and ctx.version > (own := release.specs[ApiKey.API_VERSIONS]).max_version:
-        # Respond with version 0, the same as for any request version that is too new (KIP-511).
+        # The request version is too new for the emulated release, so send the error in a version 0 response (KIP-511).
         ctx.version = 0
         return {"error_code": Errors.UNSUPPORTED_VERSION, "api_keys": _api_keys([own])}
     if ctx.version >= 3:
@@ -83,7 +83,7 @@ def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest)
 
 
 def _is_misrouted(services: Services, request: ApiVersionsRequest) -> bool:
-    """Whether the client expected a different node at this address. As in Kafka, only brokers check this."""
+    """Whether the request was intended for a different node. As in Kafka, only brokers check this."""
     if request.cluster_id is None or isinstance(services, ControllerServices):
         return False
     return (request.cluster_id, request.node_id) != (services.cluster_id, services.node_id)

@@ -161,7 +161,7 @@ def _allow_shutdown(controller: QuorumController, broker: BrokerRegistration, is
     plan.response = _reply(broker, is_caught_up, fenced=True, may_go=True).response
 
     def forget(_last_offset: int) -> None:
-        # Remove the session, so that the restarted broker can register without waiting for the old session to expire.
+        # Remove the session now, so that the broker does not have to wait for it to expire when it restarts and registers again.
         controller.sessions.remove(broker.broker_id)
 
     plan.on_committed = forget

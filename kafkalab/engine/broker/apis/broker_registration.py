@@ -1,7 +1,7 @@
 """BrokerRegistration, versions 0 to 4: a broker joins the cluster.
 
-v1 adds the migration from ZooKeeper (KIP-866), v2 the log directories (KIP-858), v3 the previous broker epoch (KIP-966); v4 allows feature
-ranges that start at 0 (KAFKA-17011).
+v1 adds support for ZooKeeper migration (KIP-866). v2 adds log directories (KIP-858). v3 adds the previous broker epoch (KIP-966). v4 allows
+feature ranges that start at 0 (KAFKA-17011).
 
 From metadata version 3.7-IV2 on, a registration without log directories is rejected, unless the broker is still in ZooKeeper mode.
 """
@@ -106,7 +106,8 @@ def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> P
 def _shutdown_records(
     controller: QuorumController, broker_id: int, existing: BrokerRegistration | None, previous_broker_epoch: int
 ) -> Sequence[MetadataRecord]:
-    """Return the partition changes that remove the broker's previous incarnation from leadership and from all ISRs.
+    """Return the partition changes needed after a broker restarts: its previous incarnation must be removed as leader and dropped from all
+    ISRs.
 
     A broker that shut down cleanly sends its previous broker epoch and still has all its records. After an unclean shutdown, a broker may
     have lost records and is no longer an eligible leader (KIP-966). If the request version has no previous epoch field, the shutdown is

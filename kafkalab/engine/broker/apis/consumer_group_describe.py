@@ -1,6 +1,6 @@
-"""ConsumerGroupDescribe, versions 0 and 1: returns consumer groups with the assignments of their members (KIP-848).
+"""ConsumerGroupDescribe, versions 0 and 1: returns consumer groups and their member assignments (KIP-848).
 
-v1 adds whether a member uses the classic or the consumer protocol (KIP-1099).
+v1 also reports whether each member uses the classic or the consumer protocol (KIP-1099).
 """
 
 from __future__ import annotations

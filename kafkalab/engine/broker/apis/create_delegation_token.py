@@ -27,7 +27,9 @@ authorize = in_handler
 
 
 def handle(services: Services, ctx: RequestContext, request: CreateDelegationTokenRequest) -> CreateDelegationTokenResponse.Body | None:
-    """Create a delegation token. Brokers and controllers run the same checks, and an error response includes the intended owner."""
+    """Create a delegation token. Brokers and controllers validate the request in the same way. The response names the token's owner even if
+    the request fails.
+    """
     requester = ctx.principal
     owner = Principal(request.owner_principal_type or "", request.owner_principal_name) if request.owner_principal_name else requester
     renewers = tokens.principals_in(request.renewers)
@@ -69,8 +71,8 @@ def _check_principals(ctx: RequestContext, owner: Principal, renewers: list[Prin
         and not ctx.access.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, str(owner))
     ):
         raise ApiError(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED)
-    # Both the owner and the renewers must be User principals. A token always authenticates as User:<owner name>, even if the ACL check used
-    # another principal type.
+    # The owner and the renewers must be User principals. A client that logs in with the token always becomes User:<owner name>, even if the
+    # ACLs were checked against a different principal type.
     if any(principal.type != USER for principal in (owner, *renewers)):
         raise ApiError(Errors.INVALID_PRINCIPAL_TYPE)
     if any(len(str(principal).encode()) > tokens.PRINCIPAL_BYTES_MAX for principal in (owner, ctx.principal, *renewers)):

@@ -1,6 +1,6 @@
 """CreateTopics, versions 2 to 7: creates topics.
 
-v3 sends the response before throttling the client. v4 accepts -1 as partition count and replication factor for the cluster's defaults
+v3 sends the response before throttling the client. In v4, a partition count or replication factor of -1 selects the cluster default
 (KIP-464). v5 is flexible and returns the partition count, the replication factor and the configs (KIP-525). v6 can return
 THROTTLING_QUOTA_EXCEEDED (KIP-599). v7 returns the topic id.
 """
@@ -56,8 +56,8 @@ def handle(services: ControllerServices, ctx: RequestContext[CreateTopicsRespons
     """Handle the request. Each topic succeeds or fails independently."""
 
     def respond(body: CreateTopicsResponse.Body) -> None:
-        # Report failures only for requests forwarded from clients. When a broker auto-creates a topic, it reports any failure itself and
-        # suppresses repeats.
+        # Report failures only for requests forwarded from clients. If topic auto-creation fails, the broker reports the failure itself and
+        # suppresses duplicate reports.
         if ctx.is_forwarded and not request.validate_only:
             _report_failures(services, body)
         ctx.respond(body)

@@ -1,4 +1,4 @@
-"""DeleteRecords, versions 0 to 2: deletes the records before an offset on all replicas of a partition.
+"""DeleteRecords, versions 0 to 2: deletes the records before a given offset from all replicas of a partition.
 
 v1 sends the response before throttling the client. v2 is flexible. The partition's leader responds when every live replica has deleted the
 records. Offset -1 stands for the high watermark.

@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 QUOTA_ERROR_FROM: Final = 5
 
 authorize = in_handler
-"""Authorization is deferred until the request is dequeued; see :func:`_refusal`. A topic may be created while the request waits in the
-controller's queue.
+"""Defer authorization until the controller processes the request, because a topic may be created while the request is queued. See
+:func:`_refusal`.
 """
 
 

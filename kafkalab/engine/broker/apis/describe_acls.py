@@ -39,7 +39,7 @@ def handle(services: Services, ctx: RequestContext, request: DescribeAclsRequest
 def filter_of(asked: DescribeAclsRequest | DeleteAclsRequest.Filter) -> AclFilter:
     """Convert the request's filter to an ``AclFilter``.
 
-    :raises ApiError: INVALID_REQUEST if it contains an unknown enum value.
+    :raises ApiError: INVALID_REQUEST if the filter contains an unknown enum value.
     """
     wanted = AclFilter(
         ResourceType(asked.resource_type_filter),

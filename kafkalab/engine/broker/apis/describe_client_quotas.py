@@ -1,4 +1,4 @@
-"""DescribeClientQuotas, versions 0 and 1: returns the quotas of users, client ids and addresses (KIP-546).
+"""DescribeClientQuotas, versions 0 and 1: returns the quotas for users, client ids and IP addresses (KIP-546).
 
 v1 is flexible. Brokers respond from their own copy of the metadata.
 """

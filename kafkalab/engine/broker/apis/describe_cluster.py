@@ -1,6 +1,6 @@
 """DescribeCluster, versions 0 to 2: returns the cluster's id and its brokers or controllers.
 
-v1 adds the requested type of endpoint (KIP-919); v2 can include fenced brokers (KIP-1073).
+v1 lets the client specify the endpoint type (KIP-919). v2 can include fenced brokers (KIP-1073).
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
-"""DescribeConfigs, versions 1 to 4: returns the configs of topics, brokers, groups and metrics subscriptions, and log levels.
+"""DescribeConfigs, versions 1 to 4: returns topic, broker, group and metrics subscription configs, as well as log levels.
 
 v1 adds the source and synonyms of each config. v2 sends the response before throttling the client. v3 adds the type and documentation. v4
 is flexible. A broker or controller returns only its own configs, or the cluster-wide dynamic defaults if the name is empty. Sensitive
 values are never returned.
 
-Version 0, which Kafka 4.0 removed, has an ``is_default`` flag instead of the source. As in Kafka 3.9, the flag is always false.
+Version 0, which Kafka 4.0 removed, returns an ``is_default`` flag instead of the config source. As in Kafka 3.9, the flag is always false.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""DescribeProducers, version 0: returns the producer state of partitions (KIP-664).
+"""DescribeProducers, version 0: returns the producer state for each requested partition (KIP-664).
 
 Leaders and followers each return the state from their own log. A producer's state expires once the producer has been inactive for
 ``producer.id.expiration.ms``.

@@ -1,7 +1,7 @@
 """DescribeShareGroupOffsets, versions 0 and 1: returns the start offsets of share groups (KIP-932).
 
-v1 adds the lag (KIP-1226): the number of records below the high watermark whose delivery is not complete. Start offsets come from the share
-coordinators, and high watermarks from the partition leaders.
+v1 adds the lag, which is the number of records below the high watermark that the group has not finished processing (KIP-1226). Start
+offsets come from the share coordinators, and high watermarks come from the partition leaders.
 """
 
 from __future__ import annotations

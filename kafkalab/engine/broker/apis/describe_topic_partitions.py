@@ -1,4 +1,4 @@
-"""DescribeTopicPartitions, version 0: returns topics page by page, with their eligible leader replicas (KIP-966).
+"""DescribeTopicPartitions, version 0: returns paginated topic descriptions, including eligible leader replicas (KIP-966).
 
 As in Kafka, the response always includes the authorized operations, even for topics that do not exist.
 """

@@ -1,4 +1,4 @@
-"""DescribeTransactions, version 0: returns the state of transactional ids (KIP-664)."""
+"""DescribeTransactions, version 0: returns the transaction state for the given transactional ids (KIP-664)."""
 
 from __future__ import annotations
 

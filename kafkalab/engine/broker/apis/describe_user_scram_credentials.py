@@ -1,4 +1,4 @@
-"""DescribeUserScramCredentials, version 0: returns the mechanisms and iterations of users' SCRAM credentials (KIP-554).
+"""DescribeUserScramCredentials, version 0: returns each user's SCRAM mechanisms and iteration counts (KIP-554).
 
 Brokers respond from their own copy of the metadata. Keys and salts are never returned.
 """

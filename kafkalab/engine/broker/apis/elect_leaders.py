@@ -36,7 +36,7 @@ authorize = on_cluster(AclOperation.ALTER)
 
 def handle(services: ControllerServices, ctx: RequestContext[ElectLeadersResponse.Body], request: ElectLeadersRequest) -> None:
     """Handle the request. Each partition succeeds or fails independently."""
-    # Do not apply the timeout to a request without partitions, because it has no work to wait for.
+    # Ignore the timeout if the partition list is empty, because there is nothing to wait for.
     wants_none = request.topic_partitions is not None and not request.topic_partitions
     services.submit(ctx, request, _plan, error_response, timeout_ms=None if wants_none else request.timeout)
 

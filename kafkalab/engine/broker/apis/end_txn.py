@@ -1,8 +1,8 @@
 """EndTxn, versions 0 to 5: commits or aborts a transaction.
 
-v1 sends the response before throttling the client. v2 can return PRODUCER_FENCED. v3 is flexible. v4 can return TRANSACTION_ABORTABLE.
-Clients with transaction version 2 use v5. In that version, each transaction has its own epoch, and the response contains the producer id
-and epoch for the next transaction (KIP-890).
+v1 sends the response before throttling the client. v2 can return PRODUCER_FENCED. v3 is flexible. v4 can return TRANSACTION_ABORTABLE. v5
+is used with transaction version 2, which bumps the producer epoch after every transaction. The v5 response contains the producer id and
+epoch for the next transaction (KIP-890).
 """
 
 from __future__ import annotations

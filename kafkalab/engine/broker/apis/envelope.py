@@ -41,7 +41,7 @@ class _EnvelopeChannel:
 
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
-"""Authorizes the forwarding broker. The client is checked separately by the authorization rule of the forwarded API."""
+"""Authorize the broker that forwarded the request. The original client is authorized separately, when the inner request is handled."""
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: EnvelopeRequest) -> EnvelopeResponse.Body | None:

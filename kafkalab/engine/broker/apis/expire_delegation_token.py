@@ -1,4 +1,4 @@
-"""ExpireDelegationToken, versions 1 and 2: shortens a token's validity or expires it immediately. v2 is flexible."""
+"""ExpireDelegationToken, versions 1 and 2: makes a token expire sooner, or immediately. v2 is flexible."""
 
 from __future__ import annotations
 

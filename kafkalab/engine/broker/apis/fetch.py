@@ -64,7 +64,7 @@ authorize_on_controller = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: BrokerServices, ctx: RequestContext[FetchResponse.Body], request: FetchRequest) -> None:
-    """Respond when ``min_bytes`` are available, or after ``max_wait``."""
+    """Respond once at least ``min_bytes`` of data is available or ``max_wait`` has elapsed."""
     manager = services.replica_manager
     version = ctx.version
     read_committed = reads_committed(request.isolation_level)
@@ -169,7 +169,7 @@ def handle(services: BrokerServices, ctx: RequestContext[FetchResponse.Body], re
 
 
 def handle_on_controller(services: ControllerServices, ctx: RequestContext[FetchResponse.Body], request: FetchRequest) -> None:
-    """Controllers serve the metadata log; see :mod:`~kafkalab.engine.raft.fetch_server`."""
+    """Handle a Fetch request for the metadata log; see :mod:`~kafkalab.engine.raft.fetch_server`."""
     services.raft.handle_fetch(request, ctx.respond)
 
 
@@ -210,7 +210,8 @@ def _respond(
     version, batches = ctx.version, results
     if version < FETCH_BATCHES_FROM:
         results = convert_results(context.items, batches, version, min(ctx.request.max_bytes, services.replica_manager.fetch_max_bytes))
-        # Count the records at their stored size, because the quota-based fetch limit was also applied to the stored size.
+        # Charge the quota for the size of the records before conversion. That size was also used when the fetch was limited to fit the
+        # quota.
         size = sum(len(result["records"] or b"") for result in batches if result)
     if ctx.quota is not None and not ctx.quota.admits_fetched(size):
         ctx.respond({"session_id": context.session_id if context.is_incremental else NO_SESSION, "responses": ()})
@@ -241,7 +242,8 @@ def _respond(
         if error:
             stats.last_error = Errors(error).name
             if error == Errors.KAFKA_STORAGE_ERROR and version < STORAGE_ERROR_FROM:
-                # Older clients may not recognize the original error. NOT_LEADER_OR_FOLLOWER makes them look up the new leader.
+                # Older clients may not recognize KAFKA_STORAGE_ERROR. Return NOT_LEADER_OR_FOLLOWER instead, so that they look up the new
+                # leader.
                 result["error_code"] = int(Errors.NOT_LEADER_OR_FOLLOWER)
             if version >= CURRENT_LEADER_FROM and error in _WRONG_LEADER:
                 if hints is None:

@@ -3,7 +3,7 @@
 v1 adds the coordinator type and an error message. v2 sends the response before throttling the client. v3 is flexible. v4 accepts multiple
 keys (KIP-699). v5 can return TRANSACTION_ABORTABLE (KIP-890). v6 adds the share coordinator type (KIP-932).
 
-Each coordinator type's internal topic is created on the first lookup of that type.
+A coordinator's internal topic is created the first time a client looks up that type of coordinator.
 """
 
 from __future__ import annotations

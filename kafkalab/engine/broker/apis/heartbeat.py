@@ -1,4 +1,4 @@
-"""Heartbeat, versions 0 to 4: extends a member's session and returns whether a rebalance is under way.
+"""Heartbeat, versions 0 to 4: keeps a group member's session alive and tells the member whether a rebalance is in progress.
 
 v1 adds the throttle time. v2 sends the response before throttling the client. v3 adds static members (KIP-345). v4 is flexible.
 

@@ -1,7 +1,7 @@
-"""IncrementalAlterConfigs, versions 0 and 1: sets and removes configs, and changes individual list items (KIP-339).
+"""IncrementalAlterConfigs, versions 0 and 1: sets or deletes configs, and adds or removes items in list-valued configs (KIP-339).
 
-v1 is flexible. Each resource succeeds or fails as a whole. Brokers validate changes to their own configs and forward the request to the
-active controller. Every node, including a standby controller, changes its own log levels.
+v1 is flexible. The changes to each resource are applied atomically. Brokers validate changes to their own configs and forward the request
+to the active controller. Log level changes are always applied locally, even on a standby controller.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 def authorize(access: Access, request: IncrementalAlterConfigsRequest) -> None:
-    """Require AlterConfigs on the cluster for broker loggers. The controller authorizes the other resources."""
+    """Changing a broker's log levels requires AlterConfigs on the cluster. The controller checks permissions for all other resources."""
     sift_resources(access, request, _loggers(request), AclOperation.ALTER_CONFIGS)
 
 

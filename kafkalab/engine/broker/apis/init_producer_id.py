@@ -28,7 +28,7 @@ FENCED_FROM: Final = 4
 def authorize(access: Access, request: InitProducerIdRequest) -> None:
     """Require Write on the transactional id.
 
-    A non-transactional producer needs Write on any topic, or IdempotentWrite on the cluster (KIP-679).
+    A non-transactional producer needs Write on at least one topic, or IdempotentWrite on the cluster (KIP-679).
     """
     if request.transactional_id is not None:
         access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)

@@ -1,7 +1,7 @@
 """LeaveGroup, versions 0 to 5: removes members from a group.
 
-v1 adds the throttle time. v2 sends the response before throttling the client. v3 removes a batch of members and can identify static members
-by instance id (KIP-345). v4 is flexible. v5 adds the reason (KIP-800).
+v1 adds the throttle time. v2 sends the response before throttling the client. v3 can remove several members in one request, and can
+identify static members by instance id (KIP-345). v4 is flexible. v5 adds the reason for leaving (KIP-800).
 
 The logic is in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 """

@@ -1,7 +1,7 @@
 """ListConfigResources, versions 0 and 1: lists the resources that have configs.
 
-v0 was called ListClientMetricsResources and returns only metrics subscriptions; v1 adds a filter by type, where an empty list means all
-types (KIP-1142).
+v0 was called ListClientMetricsResources and returns only metrics subscriptions. v1 can filter by resource type (KIP-1142). An empty filter
+matches all types.
 """
 
 from __future__ import annotations

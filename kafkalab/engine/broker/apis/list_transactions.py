@@ -1,6 +1,6 @@
 """ListTransactions, versions 0 to 2: returns the transactional ids that this broker coordinates (KIP-664).
 
-v1 filters by duration (KIP-994), v2 by a regular expression for the transactional id (KIP-1152).
+v1 can filter by transaction duration (KIP-994). v2 can filter transactional ids with a regular expression (KIP-1152).
 """
 
 from __future__ import annotations

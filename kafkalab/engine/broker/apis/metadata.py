@@ -165,7 +165,8 @@ def _partition(
     replicas, isr, leader = partition.replicas, partition.isr, partition.leader
     error = Errors.NONE
     if leader == NO_LEADER or leader not in reachable:
-        # Distinguish two cases: the partition has no leader, or its leader does not have the client's listener.
+        # Distinguish two cases: either the partition has no leader, or the leader has no endpoint for the listener that the client is
+        # using.
         known = leader != NO_LEADER and (broker := image.brokers.get(leader)) is not None and not broker.fenced
         error = Errors.LISTENER_NOT_FOUND if known and version >= 6 else Errors.LEADER_NOT_AVAILABLE
         leader = NO_LEADER

@@ -39,8 +39,8 @@ def handle(
     ctx.connection.stats.takes_part(request.group_id, request.member_id)
     image = services.image
     by_id = ctx.version >= TOPIC_IDS_FROM
-    # Maps each topic to (partition index, outcome) pairs. For a rejected partition, the outcome is the error. Otherwise, it is the
-    # TopicPartition to look up in the coordinator's results.
+    # Maps each topic to (partition index, outcome) pairs. If the partition was rejected, the outcome is the error. Otherwise, it is a
+    # TopicPartition, which is later used to look up the coordinator's result.
     outcomes: dict[Any, list[tuple[int, Errors | TopicPartition]]] = {}
     partitions = []
     for topic in request.topics:

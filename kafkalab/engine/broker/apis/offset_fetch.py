@@ -1,4 +1,4 @@
-"""OffsetFetch, versions 1 to 10: returns the committed offsets of groups.
+"""OffsetFetch, versions 1 to 10: returns the committed offsets for one or more groups.
 
 v2 can return all partitions and adds a group-level error code. v3 adds the throttle time. v4 sends the response before throttling the
 client. v5 adds leader epochs (KIP-320). v6 is flexible. v7 can wait for pending offsets (KIP-447). v8 accepts several groups (KIP-709). v9
@@ -70,7 +70,7 @@ def authorize(access: Access, request: OffsetFetchRequest) -> None:
 
 
 def handle(services: BrokerServices, ctx: RequestContext[OffsetFetchResponse.Body], request: OffsetFetchRequest) -> None:
-    """Respond when the offsets of all groups in the request are known."""
+    """Respond once the offsets have been fetched for every group in the request."""
     if ctx.version == 0:
         _fetch_from_zookeeper(services, ctx, request)
         return

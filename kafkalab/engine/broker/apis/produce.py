@@ -5,8 +5,8 @@ allows zstd. v8 returns an error message and the invalid records. v9 is flexible
 (KIP-951). v11 can return TRANSACTION_ABORTABLE, and from v12 on this request adds partitions to the transaction (both KIP-890). v13 uses
 topic ids (KIP-516).
 
-Versions 0 to 2 carry message sets, which are converted to batches. They are served only when the cluster emulates a release before 4.0, but
-are always advertised, because librdkafka requires them to be listed.
+Versions 0 to 2 use legacy message sets, which are converted to record batches. The broker accepts these versions only when it emulates a
+release before 4.0. It always advertises them, because librdkafka requires them to be listed.
 """
 
 from __future__ import annotations
@@ -71,7 +71,7 @@ def authorize(access: Access, request: ProduceRequest) -> None:
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: ProduceRequest) -> None:
-    """Append the batches; respond when they are replicated as required by ``acks``."""
+    """Append the batches, and respond once the request's ``acks`` setting is satisfied."""
     acks = request.acks
     transactional_id = request.transactional_id
     version = ctx.version
@@ -130,7 +130,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: ProduceReques
 
 
 def _refusal(name: str | None, records: bytes | None, version: int, client_id: str, transactional_id: str | None) -> ProduceResult | None:
-    """Run the batch checks that do not need the log. Return an error result, or None if the batch passes."""
+    """Validate a batch as far as possible without accessing the log. Return an error result, or None if the batch is valid."""
     if name is None:
         return ProduceResult(Errors.UNKNOWN_TOPIC_ID)
     if records is None or len(records) < _BATCH_HEADER_BYTES:
@@ -196,7 +196,7 @@ def _append_verified(
 
 
 def _verification_error(error: Errors, *, adds_partitions: bool) -> ProduceResult:
-    """Build the error result for a partition that the coordinator did not confirm as part of the transaction."""
+    """Build the error result for a partition that failed transaction verification."""
     if error is Errors.INVALID_TXN_STATE:
         return ProduceResult(error, message="Partition was not added to the transaction")
     if error in _COORDINATOR_UNAVAILABLE or (error is Errors.CONCURRENT_TRANSACTIONS and not adds_partitions):
@@ -256,7 +256,7 @@ def _respond(
                 "log_start_offset": result.log_start_offset,
             }
             if not result.error:
-                # Rejected bytes are not counted, because clients may retry them any number of times.
+                # Count only the batches that were accepted, because a client may resend a rejected batch any number of times.
                 stats.produced_bytes += len(part.records or b"")
             else:
                 stats.last_error = Errors(result.error).name

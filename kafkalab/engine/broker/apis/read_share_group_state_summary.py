@@ -1,4 +1,4 @@
-"""ReadShareGroupStateSummary, versions 0 and 1: a group coordinator reads the start offsets of a share group (KIP-932).
+"""ReadShareGroupStateSummary, versions 0 and 1: lets a group coordinator read a share group's start offsets (KIP-932).
 
 v1 adds the number of completed records after the start offset, which is used to compute the lag (KIP-1226).
 """

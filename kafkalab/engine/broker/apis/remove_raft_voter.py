@@ -1,4 +1,4 @@
-"""RemoveRaftVoter, version 0: demotes a voter of the metadata quorum to an observer (KIP-853).
+"""RemoveRaftVoter, version 0: removes a voter from the metadata quorum, which turns it into an observer (KIP-853).
 
 Brokers forward the request to the active controller. The logic is in :mod:`~kafkalab.engine.raft.voter_changes`.
 """

@@ -1,4 +1,4 @@
-"""RenewDelegationToken, versions 1 and 2: extends the validity of a token. v2 is flexible."""
+"""RenewDelegationToken, versions 1 and 2: extends a token's expiry time. v2 is flexible."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""SaslHandshake, versions 0 and 1: starts SASL authentication with the client's mechanism.
+"""SaslHandshake, versions 0 and 1: starts SASL authentication with the mechanism that the client requests.
 
 With v1, the tokens follow in SaslAuthenticate requests (KIP-152). Valid handshakes are handled in :mod:`~kafkalab.engine.broker.sasl_gate`,
 so this handler rejects every request. It is reached only on a non-SASL listener, or if a client tries to re-authenticate a session that

@@ -5,8 +5,8 @@ v2 adds lock renewal (KIP-1222) and an acquire mode that strictly enforces ``max
 A request with epoch 0 opens a share session. Later requests list only the partitions that are added, removed or acknowledged.
 Acknowledgements are processed before the fetch, because they make room for more in-flight records.
 
-The ``batch_size`` hint is ignored. Acquired ranges are split wherever the delivery count changes. The logic is in
-:mod:`~kafkalab.engine.share.partition`.
+The ``batch_size`` hint is ignored. Acquired records are reported as offset ranges, and a new range starts wherever the delivery count
+changes. The logic is in :mod:`~kafkalab.engine.share.partition`.
 """
 
 from __future__ import annotations
@@ -66,7 +66,8 @@ def _open(services: BrokerServices, ctx: RequestContext, request: ShareFetchRequ
     if any(part.acknowledgement_batches for topic in request.topics for part in topic.partitions):
         raise ApiError(Errors.INVALID_REQUEST, "The request that opens a share session cannot acknowledge records.")
     if ctx.connection.is_closed:
-        # The connection closed while a fault rule delayed the request. A session opened now would never be closed.
+        # The connection closed while a fault rule was delaying the request. Do not open a share session, because nothing would ever close
+        # it.
         raise ApiError(Errors.SHARE_SESSION_NOT_FOUND)
     session = services.share_leader.open_session(group_id, LockHolder(member_id, ctx.client_id))
     if session is not None:

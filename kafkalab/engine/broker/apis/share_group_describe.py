@@ -1,4 +1,4 @@
-"""ShareGroupDescribe, version 1: returns share groups with the assignments of their members (KIP-932)."""
+"""ShareGroupDescribe, version 1: returns share groups and their member assignments (KIP-932)."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """StreamsGroupDescribe, versions 0 and 1: returns streams groups with their topologies and tasks (KIP-1071).
 
-v1 adds the assignor and, on request, the description of the topology (KIP-1331).
+v1 also returns the assignor, and can optionally include the topology description (KIP-1331).
 """
 
 from __future__ import annotations

@@ -28,7 +28,9 @@ FAILURES_REPORTED_MAX: Final = 3
 
 
 def authorize(access: Access, request: StreamsGroupHeartbeatRequest) -> None:
-    """Require Read on the group and Describe on the topology's topics. Missing internal topics also need Create."""
+    """Require Read on the group and Describe on the topics in the topology. Creating missing internal topics also requires Create
+    permission.
+    """
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
     for part in () if request.topology is None else request.topology.subtopologies:
         internal = [topic.name for topic in part.repartition_source_topics] + [topic.name for topic in part.state_changelog_topics]

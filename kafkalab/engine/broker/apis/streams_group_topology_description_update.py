@@ -1,4 +1,5 @@
-"""StreamsGroupTopologyDescriptionUpdate, version 0: a member sends its full topology description on request (KIP-1331).
+"""StreamsGroupTopologyDescriptionUpdate, version 0: lets a member send its full topology description when the coordinator asks for it
+(KIP-1331).
 
 Apache Kafka needs a plugin to store these descriptions. KafkaLab's group coordinator keeps them in memory.
 """

@@ -36,7 +36,7 @@ _SEEN_BY_PRODUCERS: Final = {
     Errors.NETWORK_EXCEPTION: Errors.COORDINATOR_LOAD_IN_PROGRESS,
 }
 _FOR_OLDER_PRODUCERS: Final = {
-    # Producers before Apache Kafka 2.0 treat this error as fatal.
+    # Producers older than Apache Kafka 2.0 treat COORDINATOR_LOAD_IN_PROGRESS as a fatal error.
     Errors.COORDINATOR_LOAD_IN_PROGRESS: (LOAD_IN_PROGRESS_FROM, Errors.COORDINATOR_NOT_AVAILABLE),
     Errors.GROUP_ID_NOT_FOUND: (EXACT_GROUP_ERRORS_FROM, Errors.ILLEGAL_GENERATION),
     Errors.STALE_MEMBER_EPOCH: (EXACT_GROUP_ERRORS_FROM, Errors.ILLEGAL_GENERATION),

@@ -2,8 +2,8 @@
 
 v1 adds the upgrade type and a validate-only mode; v2 returns one error for all updates instead of per-feature results (KIP-1022).
 
-Every registered node must support a new level. metadata.version can be downgraded only if no metadata could be lost. kraft.version is
-upgraded by the Raft layer in a separate batch, and can never be downgraded.
+A feature level can be set only if every registered node supports it. metadata.version can be downgraded only if no metadata could be lost.
+kraft.version is upgraded by the Raft layer in a separate batch, and can never be downgraded.
 """
 
 from __future__ import annotations
@@ -105,8 +105,8 @@ def _check(controller: QuorumController, name: str, level: int, upgrade_type: Up
     if upgrade_type is UpgradeType.UNKNOWN:
         raise _invalid(name, level, "The controller does not support the given upgrade type.")
     if controller.image.zk_migration_state == IN_MIGRATION:
-        # Upgrading now would make it impossible to roll back the migration, because ZooKeeper cannot store the metadata of later feature
-        # levels.
+        # Upgrading a feature during the migration would prevent a rollback, because ZooKeeper cannot store the metadata that newer feature
+        # levels introduce.
         raise _invalid(name, level, "Unable to modify features while a ZK migration is in progress.")
     present = controller.raft.kraft_version if name == KRAFT_VERSION_FEATURE else controller.image.features.get(name, 0)
     if level < 0:

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 TRANSACTION_VERSION_FROM: Final = 2
 
 _COORDINATOR_UNAVAILABLE: Final = frozenset({Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.NOT_COORDINATOR})
-"""The transaction coordinator does not expect these group coordinator errors, so they are replaced with an error that triggers a retry."""
+"""Group coordinator errors that the transaction coordinator does not expect. They are replaced with a retriable error."""
 
 Results = dict[int, dict["PartitionKey", int]]
 """Error codes, keyed by producer id and then by partition."""

@@ -1,1 +1,3 @@
-"""User and client id quotas on produce rate, fetch rate, request time and partition mutations (KIP-13, KIP-124, KIP-599)."""
+"""Client quotas, set per user or client id. They limit the produce rate, fetch rate, request time and partition mutations (KIP-13, KIP-124,
+KIP-599).
+"""

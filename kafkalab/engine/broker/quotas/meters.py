@@ -16,8 +16,8 @@ class Windows(NamedTuple):
 class Rate:
     """A per-second rate over the most recent sample windows.
 
-    With N windows, the rate is always averaged over at least N - 1 windows. After being idle, a client can therefore use that whole
-    period's quota in a single burst.
+    With N windows, the rate is always averaged over at least N - 1 of them. A client that has been idle can therefore use N - 1 windows'
+    worth of quota in a single burst.
     """
 
     __slots__ = ("_samples", "_windows")

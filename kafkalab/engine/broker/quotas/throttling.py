@@ -41,7 +41,9 @@ class _Connection(Protocol):
 
 
 class Throttling:
-    """Watches the metadata for client quotas. It enables quota enforcement in a request router while at least one quota exists."""
+    """Watches the metadata for client quotas, and turns on quota enforcement in the request router whenever at least one quota is
+    defined.
+    """
 
     def __init__(self, router: Router, accounts: QuotaAccounts, clock: Clock, *, on_controller: bool) -> None:
         self._router = router
@@ -68,7 +70,7 @@ class Throttling:
 
 
 class RequestQuota:
-    """Charges one request to its client's quotas, and wraps the response channel to apply throttling."""
+    """Counts a request against the client's quotas, and wraps the response channel so that it can throttle the client."""
 
     def __init__(self, ctx: RequestContext, accounts: Mapping[str, QuotaAccount], windows: Windows, clock: Clock) -> None:
         self._channel = ctx.channel
@@ -106,7 +108,7 @@ class RequestQuota:
         return True
 
     def mutate(self, partitions: int, *, may_refuse: bool) -> None:
-        """Charge partition creations or deletions to the controller mutation quota.
+        """Count partition creations or deletions against the controller mutation quota.
 
         Older clients that do not support the quota error are throttled instead of rejected.
 
@@ -126,13 +128,13 @@ class RequestQuota:
             account.meter.add(amount, self._clock.now_ms())
 
     def _check_quota(self, name: str) -> bool:
-        """Return whether the named quota is exceeded. Also update the request's throttle time, which is the longest time that any quota
-        requires.
+        """Return whether the named quota is exceeded, and update the request's throttle time. If several quotas are exceeded, the longest
+        throttle time applies.
         """
         if (account := self._account(name)) is None:
             return False
-        # As in Kafka, the request time quota throttles for at most one sample window. This limits the effect of a single slow request, for
-        # example during a GC pause.
+        # As in Kafka, cap the throttle time for the request time quota at one sample window. This limits the penalty for a single slow
+        # request, such as one that runs during a GC pause.
         most_ms = self._windows.size_ms if name == REQUEST else _INT32_MAX
         throttle_ms = round(min(account.meter.throttle_ms(account.limit, self._clock.now_ms()), most_ms))
         self._increase_throttle(throttle_ms, name)

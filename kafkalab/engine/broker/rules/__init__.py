@@ -1,1 +1,1 @@
-"""Applies the fault injection rules of :mod:`kafkalab.engine.faults` on a node."""
+"""Applies fault injection rules on a node. The rules are defined in :mod:`kafkalab.engine.faults`."""

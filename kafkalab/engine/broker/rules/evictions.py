@@ -1,5 +1,5 @@
-"""Evicts a group member or fences a transactional producer on behalf of a fault rule. The client then receives real errors from the
-coordinator.
+"""Implements the fault rules that evict a group member or fence a transactional producer. The errors that the client then sees come from
+the real coordinator.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ FENCE_ATTEMPTS_MAX: Final = 500
 
 
 def expire_member(services: BrokerServices, heartbeat: Mapping[str, Any], then: Callable[[], None]) -> None:
-    """Remove the sender of a heartbeat from its group."""
+    """Remove the member that sent this heartbeat from its group."""
     member = (heartbeat["member_id"], heartbeat.get("group_instance_id") or heartbeat.get("instance_id"), REASON)
     try:
         if "topology" in heartbeat:

@@ -33,8 +33,8 @@ from kafkalab.engine.telemetry.rule_wording import detail_of
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, Outcome, Rule, RuleHit, RuleState
 
 HITS_REPORTED_MAX: Final = 5
-"""A fault rule emits an event for every hit up to this count. After that, it emits an event only on the 10th hit, the 100th hit, and so
-on.
+"""The number of times that a fault rule emits an event for every hit. After that, it emits events only for the 10th hit, the 100th hit, and
+so on.
 """
 
 
@@ -56,8 +56,8 @@ class RuleGate:
 
     def __init__(self, node_id: int, clock: Clock, sink: TelemetrySink, states: Sequence[RuleState]) -> None:
         self.referee: Referee | None = None
-        """Decides which of the matching fault rules fires. The node's runner sets this attribute. The decision is delivered by a callback
-        on the node's thread.
+        """Decides which fault rule fires when a request matches. It reports its decision through a callback on the node's thread. Set by
+        the code that runs the node.
         """
         self._node_id = node_id
         self._clock = clock
@@ -133,8 +133,8 @@ class RuleGate:
             request.fail(behind, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
             return
         matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}
-        # A corruption rule can be evaluated only once the response is available. By then the request has already been handled, so any later
-        # rules are skipped.
+        # A rule that corrupts records cannot be evaluated until the response exists. By then, it is too late to apply other rules to the
+        # request, so the rules that follow it are skipped.
         corrupting = {rule_id: rules[rule_id] for rule_id in matched if rules[rule_id].corrupt}
         first = tuple(takewhile(lambda rule_id: rule_id not in corrupting, matched))
 
@@ -252,7 +252,7 @@ class RuleGate:
             return
         waiting = self._waiting[number] = _HeldMessage(request, hit.id, subjects, self._clock.now_ms(), go_on)
         if not hit.rule.hold:
-            # As on a slow network, a delayed request arrives even if its client has given up.
+            # Handle a delayed request even if the client has stopped waiting for it, as would happen on a slow network.
             waiting.timer = self._clock.call_later(hit.rule.delay_ms, partial(self.release, Release(number, {})))
             return
         ctx, now_ms = request.ctx, self._clock.wall_ms()

@@ -71,7 +71,7 @@ class InterceptedRequest:
 
     @cached_property
     def subjects(self) -> list[RuleSubject]:
-        """The partitions, topics, groups and transactional ids that the request refers to, explicitly or implicitly."""
+        """The partitions, topics, groups and transactional ids that the request affects, including any that it does not name explicitly."""
         ctx, body, image = self.ctx, self.body, self.services.image
         if ctx.api_key is ApiKey.METADATA and (body["topics"] is None or (ctx.version == 0 and not body["topics"])):
             return [RuleSubject(name, topic_id=topic.topic_id) for name, topic in image.topics_by_name.items()] or [RuleSubject()]
@@ -100,7 +100,7 @@ class InterceptedRequest:
         return cast(BrokerServices, self.services).replica_manager.sessions.items_of(self.body["session_id"])
 
     def matched(self, rule: Rule) -> list[RuleSubject]:
-        """Return the request's resources that match a fault rule. The list is empty if the rule's fault cannot be applied to this
+        """Return the resources in the request that match a fault rule. Return an empty list if the fault cannot be injected into this
         request.
         """
         subjects = [subject for subject in self.subjects if subject.fits(rule)]
@@ -134,7 +134,7 @@ class InterceptedRequest:
     def respond(self, response: Body | None) -> None:
         """Complete the request with this response."""
         self.ctx.frame = b""
-        # Keep the original Produce request, because the ledger must also see the batches that a fault rule removed.
+        # Restore the original Produce request, so that the ledger also sees any batches that a fault rule removed from it.
         if self.ctx.request is None or self.ctx.api_key is ApiKey.PRODUCE:
             self.ctx.request = self._decoded
         self.connection.send_response(self.ctx, response)
@@ -183,7 +183,8 @@ class InterceptedRequest:
         elif only_errors is None:
             answer(None)
         elif ctx.api_key is ApiKey.FETCH:
-            # Run the handler anyway, so that the fetch session advances. As in Kafka, a fetch with an error does not wait for records.
+            # Run the handler anyway to keep the fetch session up to date. As in Kafka, a fetch that has an error returns immediately
+            # instead of waiting for records.
             self.handle_then(answer, {**self.body, "max_wait": 0})
         elif ctx.api_key in (ApiKey.SHARE_FETCH, ApiKey.SHARE_ACKNOWLEDGE):
             self.handle_then(answer, self._without_share_work(subjects))

@@ -4,8 +4,8 @@ A partition accepts any sequence number from a previously unseen producer. Witho
 appended, and the retry of the first batch would be rejected. The producer would assume that the retry was a duplicate, and the records in
 that batch would be lost.
 
-In a real failure, such as a leader change, the later batches would be rejected too. This module therefore rejects them with the same error
-that a known producer would receive for a sequence number gap.
+A real failure, such as a leader change, would cause the later batches to be rejected too. This module therefore rejects them, using the
+error that the broker normally returns for a gap in sequence numbers.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ class SequenceGaps:
         return bool(self._gaps)
 
     def refused(self, request: InterceptedRequest, subjects: Sequence[RuleSubject]) -> None:
-        """Record that a fault rule rejected the given partitions of a request before the broker handled them."""
+        """Record that a fault rule rejected the request's batches for the given partitions, so the broker never handled them."""
         for subject, key, sequence in _batches(request):
             if sequence == 0 and subject in subjects and key not in self._gaps:
                 self._gaps[key] = self._clock.call_later(GAP_KEPT_MS, partial(self._close, key))
@@ -70,7 +70,7 @@ class SequenceGaps:
 
 
 def _batches(request: InterceptedRequest) -> Iterator[tuple[RuleSubject, _Key, int]]:
-    """Yield each idempotent producer batch in a request, with its base sequence number."""
+    """Yield each batch in the request that comes from an idempotent producer, along with its base sequence number."""
     if request.ctx.api_key is not ApiKey.PRODUCE or request.ctx.version < PRODUCE_BATCHES_FROM:
         return
     parts = [part for topic in request.body["topic_data"] for part in topic["partition_data"]]

@@ -73,7 +73,7 @@ def definition_of(key: str) -> ConfigDefinition:
 
 
 def check_kraft_bounds(settings: Mapping[str, str]) -> None:
-    """Check new config values for a KRaft cluster against Kafka 4's stricter bounds.
+    """Validate new config values for a KRaft cluster. Kafka 4 allows a narrower range for some configs than Kafka 3.9 does.
 
     :raises ConfigError: if a value is invalid, or is valid only in ZooKeeper mode.
     """
@@ -87,7 +87,7 @@ _NOTHING: Final[Mapping[str, str]] = MappingProxyType({})
 
 
 def dynamic_definition_of(key: str) -> ConfigDefinition | None:
-    """The definition of a config found in the cluster metadata; None for an unknown name."""
+    """Look up the definition for a config that is stored in the cluster metadata. Return None if the name is unknown."""
     return None if key in AUTHORIZER_CONFIGS or key in ZOOKEEPER_CONFIGS else DYNAMIC_ONLY_CONFIGS.get(key) or find_definition(key)
 
 
@@ -124,7 +124,7 @@ class BrokerConfig:
 
     @property
     def mode_defaults(self) -> Mapping[str, str]:
-        """The config defaults for this node's metadata mode, where they differ from the Kafka 4 defaults."""
+        """The defaults that override Kafka 4's defaults in this node's metadata mode."""
         return ZOOKEEPER_DEFAULTS if self.uses_zookeeper else _NOTHING
 
     # --- dynamic settings --------------------------------------------------------

@@ -40,8 +40,8 @@ class MetricsSubscription:
     metrics: tuple[str, ...]
     interval_ms: int
     matches: Mapping[str, Callable[[str], bool]]
-    """A predicate for each client property in the subscription's ``match`` config. A client must satisfy all predicates. Without
-    predicates, every client matches.
+    """One predicate for each client property in the subscription's ``match`` config. A client matches if it satisfies all of them, so an
+    empty ``match`` config matches every client.
     """
 
     def applies_to(self, client: Mapping[str, str]) -> bool:
@@ -72,7 +72,7 @@ CLIENT_METRICS_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType
 
 
 def client_metrics_values(configs: Mapping[str, str]) -> dict[str, ConfigValue]:
-    """Return all config values of a subscription, using defaults for unset configs.
+    """Return all config values for a subscription, filling in defaults for any that are not set.
 
     :raises ConfigError: if a value is invalid.
     """
@@ -83,7 +83,7 @@ def client_metrics_values(configs: Mapping[str, str]) -> dict[str, ConfigValue]:
 
 
 def validate_client_metrics_configs(name: str, configs: Mapping[str, str]) -> None:
-    """Validate the complete set of configs proposed for a subscription.
+    """Validate a subscription's configs as they would be after the requested change.
 
     :raises ApiError: INVALID_REQUEST or INVALID_CONFIG, as in Kafka.
     """

@@ -1,4 +1,4 @@
-"""Config definitions (name, type, default and allowed values), and parsing and formatting of config values.
+"""Defines configs (name, type, default and allowed values), and parses and formats their values.
 
 The tables in :mod:`broker_definitions` and :mod:`topic_definitions` are built from these definitions. Values are parsed as in Kafka:
 surrounding whitespace is stripped, booleans are case-insensitive, and lists are split at commas. Invalid values are rejected with Kafka's
@@ -33,7 +33,7 @@ def likely_mistake(value: str) -> str:
 
 
 class ConfigError(Exception):
-    """An invalid config. Carries the config name, the given value and the allowed values."""
+    """Raised for an invalid config. Holds the config name, the rejected value and the allowed values."""
 
     def __init__(self, key: str, value: str | None, message: str, allowed: str = "") -> None:
         told = f"{message} (allowed: {allowed})" if allowed else message
@@ -330,7 +330,7 @@ class ConfigDefinition(ByFields):
             return lowered == "true"
         if kind in _INTEGER_BOUNDS:
             low, high = _INTEGER_BOUNDS[kind]
-            # Check the length before the conversion: parsing a million digits would take minutes.
+            # Check the length first, because parsing a number with a million digits would take minutes.
             if len(text) > 32 or not _INTEGER.match(text) or not low <= int(text) <= high:
                 raise self._type_error(given, f"Not a number of type {kind.name}")
             return int(text)

@@ -18,7 +18,7 @@ from kafkalab.engine.common.config.topic_definitions import RETIRED_TOPIC_CONFIG
 
 @dataclass(frozen=True, slots=True)
 class ConfigSynonym:
-    """One source of a config's value. Synonyms are listed in order of precedence."""
+    """A config value together with its source. A config's synonyms are listed in order of precedence."""
 
     name: str
     value: str | None
@@ -41,7 +41,7 @@ class ConfigEntry:
 
 
 _LISTENER_CONFIG = re.compile(r"listener\.name\.[^.]*\.(.*)", re.DOTALL)
-# Groups of interchangeable configs. Describing any of them lists the whole group as synonyms.
+# Groups of configs that control the same setting. DescribeConfigs lists the whole group as synonyms for each config in it.
 _BROKER_SYNONYMS: dict[str, tuple[str, ...]] = {}
 for _chain in TOPIC_SYNONYMS.values():
     if len(_chain) > 1:
@@ -70,7 +70,7 @@ def _broker_synonyms(name: str, broker_config: BrokerConfig, *, is_sensitive: bo
     add(ConfigSource.STATIC_BROKER_CONFIG, broker_config.overrides)
     defaults = {config_name: BROKER_CONFIGS[config_name].default for config_name in names if config_name in BROKER_CONFIGS}
     add(ConfigSource.DEFAULT_CONFIG, {**defaults, **broker_config.mode_defaults})
-    # Kafka drops all synonyms before the first entry with exactly this name.
+    # As in Kafka, drop any synonyms that come before the first entry for the requested config name.
     while found and found[0].name != name:
         found.pop(0)
     return tuple(found)

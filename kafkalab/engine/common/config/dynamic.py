@@ -63,7 +63,7 @@ def applicable(configs: Mapping[str, str], *, per_broker: bool) -> dict[str, str
 
 
 def validate_dynamic_configs(configs: Mapping[str, str], config: BrokerConfig, *, per_broker: bool) -> None:
-    """Validate the complete set of dynamic configs proposed for one broker or for the whole cluster.
+    """Validate the per-broker or cluster-wide dynamic configs as they would be after the requested change.
 
     :raises ApiError: INVALID_REQUEST with Kafka's error message.
     """
@@ -91,7 +91,7 @@ def validate_dynamic_configs(configs: Mapping[str, str], config: BrokerConfig, *
     except ConfigError as error:
         raise ApiError(Errors.INVALID_REQUEST, error.message) from None
     if complaint is not None:
-        # Match Kafka's error message, which has the explanation where the rejected value would normally appear.
+        # The odd wording matches Kafka, which puts the explanation in the part of the message that is meant for the rejected value.
         raise ApiError(
             Errors.INVALID_REQUEST,
             f"Invalid value org.apache.kafka.common.config.ConfigException: {complaint} for configuration Invalid dynamic configuration",

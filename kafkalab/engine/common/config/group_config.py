@@ -1,4 +1,4 @@
-"""Group configs (KIP-848, KIP-932, KIP-1071): definitions, defaults, and the bounds set by broker configs."""
+"""Defines the group configs, their defaults, and the limits that broker configs place on them (KIP-848, KIP-932, KIP-1071)."""
 
 from __future__ import annotations
 
@@ -185,7 +185,7 @@ def group_config_values(broker_config: BrokerConfig, overrides: Mapping[str, str
 
 
 def validate_group_configs(configs: Mapping[str, str], broker_config: BrokerConfig) -> None:
-    """Validate the complete set of configs proposed for a group.
+    """Validate a group's configs as they would be after the requested change.
 
     :raises ApiError: INVALID_CONFIG with Kafka's error message.
     """

@@ -26,7 +26,7 @@ _BLANKS: Final = " \t\f"
 
 
 class Property(NamedTuple):
-    """One entry of a properties file, with its starting line number."""
+    """An entry in a properties file, with the number of the line on which it starts."""
 
     key: str
     value: str
@@ -141,7 +141,8 @@ def _split(line: str, source: str, line_number: int) -> Property:
     if not key:
         raise ConfigError("", None, f"{source}, line {line_number}: {line!r} has no key")
     if key.startswith("-----END"):
-        # Without this check, each line of a private key would be reported as an unknown config.
+        # Detect PEM text that was pasted without line continuations. Otherwise, each line of a private key would be reported as an unknown
+        # config.
         raise ConfigError("", None, f"{source}, line {line_number}: PEM text needs a backslash at the end of every line except the last")
     return Property(key, _unescape(rest, source, line_number), line_number)
 

@@ -1,7 +1,7 @@
 """Resolves ``${provider:[path:]key}`` variables in config values, using Kafka's three config providers (KIP-421).
 
-Configs are stored and passed around unresolved, and are resolved only where they are used. Error messages include the variable but never
-its value.
+Variables are resolved only when a config is used, so stored configs still contain the unresolved variables. Error messages name the
+variable but never include its value.
 """
 
 from __future__ import annotations
@@ -21,7 +21,8 @@ from kafkalab.engine.common.text_files import encoding_of
 
 PROVIDERS: Final = "config.providers"
 _PACKAGE: Final = "org.apache.kafka.common.config.provider."
-# Unlike Kafka, treat the colon after a Windows drive letter as part of the path. The length limits keep the matching time linear.
+# Unlike Kafka, treat the colon after a Windows drive letter as part of the path. The length limits ensure that the regex runs in linear
+# time.
 _VARIABLE: Final = re.compile(r"\$\{([^}:]{0,200}):(?:((?:[A-Za-z]:(?=[/\\]))?[^}:]{0,4096}):)?([^}]{0,4096})\}")
 
 _Parameters = Mapping[str, str]

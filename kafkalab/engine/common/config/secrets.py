@@ -16,8 +16,8 @@ SOUNDS_SECRET: Final = re.compile(
 def is_secret_config(name: str, *, of_broker: bool) -> bool:
     """Whether the value of a config must be hidden.
 
-    Unknown broker configs are always hidden, because they may be plugin passwords. Other configs are hidden only if their name indicates a
-    secret. This keeps the value of a misspelled topic config visible.
+    Unknown broker configs are always hidden, because they may be plugin passwords. Other configs are hidden only if their name suggests a
+    secret, so a user who misspells a topic config can still see its value.
     """
     if of_broker:
         return is_sensitive_on_broker(name)

@@ -20,7 +20,8 @@ def validate_topic_configs(
     """Validate the configs that a request sets on a topic.
 
     :param configs: the configs in the request. As in Kafka, a value of None is an error.
-    :param broker_config: provides the defaults for checks that involve two configs. If omitted, Kafka's defaults are used.
+    :param broker_config: supplies default values when one config has to be validated against another. If omitted, Kafka's defaults are
+        used.
     :param resulting: the topic's complete set of configs after the change, if ``configs`` is only a subset.
     :param on_zookeeper: apply Kafka 3.9's rules. Intended for callers that have no ``broker_config``.
     :raises ApiError: INVALID_CONFIG with Kafka's error message.

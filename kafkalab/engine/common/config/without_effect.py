@@ -5,7 +5,7 @@ Accepting these configs lets an existing ``server.properties`` work unchanged. A
 Unimplemented security configs are rejected instead. Otherwise, a cluster could silently run without protection that the user relies on,
 such as an authorizer.
 
-A test compares the lists in this module with the configs that the engine reads.
+A test checks that the lists in this module are consistent with the configs that the engine actually reads.
 """
 
 from __future__ import annotations
@@ -141,7 +141,7 @@ _PER_LISTENER_CONFIGS: Final = frozenset(
         "socket.connection.setup.timeout.max.ms",
     }
 )
-"""The only configs, apart from ``ssl.*`` and ``sasl.*``, that take effect with a listener prefix."""
+"""The configs that can be overridden per listener, in addition to ``ssl.*`` and ``sasl.*``. Other per-listener overrides have no effect."""
 _IMPLEMENTED_CLASSES: Final[Mapping[str, tuple[str, ...]]] = {
     "replica.selector.class": (RACK_AWARE_SELECTOR,),
     "authorizer.class.name": (STANDARD_AUTHORIZER, ACL_AUTHORIZER),
@@ -166,7 +166,7 @@ _UNSUPPORTED_SECURITY_CONFIGS: Final[Mapping[str, str]] = {
     "sasl.jaas.config": _NO_SASL,
     "sasl.server.callback.handler.class": _NO_SASL,
 }
-"""For each unimplemented security config, a description of what KafkaLab actually does."""
+"""Maps each unimplemented security config to a description of what KafkaLab does instead."""
 
 
 def has_effect(name: str) -> bool:
@@ -204,8 +204,8 @@ def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: b
     for name, value in settings.items():
         definition = definition_of(name)
         why = _UNSUPPORTED_SECURITY_CONFIGS.get(definition.name)
-        # Always accept Kafka's default value, because it enables no security feature. A null default may be written as "null" (from Kafka's
-        # docs) or "None" (from a script).
+        # Kafka's default value is always accepted, because it does not enable any security feature. A null default may appear as "null" if
+        # it was copied from Kafka's docs, or as "None" if a script generated it.
         harmless = ("", *(("null", "None") if definition.default is None else (definition.default,)), *_IMPLEMENTED_CLASSES.get(name, ()))
         if why is not None and value.strip() not in harmless and not (names_listeners and why in (_NO_TLS, _NO_SASL)):
             promised[name] = why

@@ -25,16 +25,16 @@ Group = ClassicGroup | GroupWithEpochs
 
 
 class AllGroups:
-    """All groups in a shard: classic groups and epoch-based groups (consumer, share and streams). A group id can belong to only one group
-    type.
+    """All groups in a shard, including both classic and epoch-based (consumer, share and streams) groups. Group ids are unique across all
+    group types.
     """
 
     def __init__(self, classic: ClassicGroups, *others: EpochGroups[Any, Any]) -> None:
         self._classic = classic
         self.with_epochs: Final = others
         for home in others:
-            # This lookup searches every epoch-based group type, including the caller's. That is safe, because a group manager only calls it
-            # for group ids that it does not own.
+            # The lookup also searches the calling manager's own groups. This is harmless, because a manager uses it only for group ids that
+            # it does not have.
             home.is_other_type = lambda group_id: self._find_epoch_group(group_id) is not None
 
     def __iter__(self) -> Iterator[Group]:

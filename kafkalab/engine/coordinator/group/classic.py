@@ -210,10 +210,10 @@ class ClassicGroup:
 
     @property
     def offsets_age_from_ms(self) -> int | None:
-        """The start time of the retention period for the group's offsets.
+        """The time from which the group's offset retention period is measured.
 
-        A result of -1 means that the period starts at each offset's commit time. None means that offsets cannot expire in the group's
-        current state.
+        -1 means that retention is measured from each offset's commit time. None means that offsets cannot expire in the group's current
+        state.
         """
         if self.protocol_type is None:
             # A simple consumer group, which only stores offsets.
@@ -268,7 +268,7 @@ class ClassicGroup:
         :raises ApiError: if the commit is not allowed.
         """
         if generation < 0 and self.is_empty:
-            # A commit by the admin client, or by a consumer with manual assignment.
+            # The commit comes from an admin client, or from a consumer that uses manual partition assignment.
             return
         if generation >= 0 or member_id != UNKNOWN_MEMBER_ID or instance_id is not None:
             self.validate_member(member_id, instance_id)
@@ -375,8 +375,8 @@ class ClassicGroup:
             member.assignment = assignments.get(member.member_id, b"")
 
     def select_protocol(self) -> str:
-        """Select the group's protocol by vote. Each member votes for one of the protocols that all members support. Ties go to the protocol
-        that was voted for first.
+        """Select the group's protocol by vote. Each member votes for one of the protocols that all members support. In a tie, the protocol
+        that received its first vote earliest wins.
         """
         candidates = self._common_protocols()
         votes = Counter(member.vote(candidates) for member in self.members.values())

@@ -1,4 +1,4 @@
-"""The committed offsets of a shard's groups."""
+"""Stores the committed offsets for all groups in a shard."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class CommittedOffsets:
         return self._by_group.get(group_id, NO_OFFSETS)
 
     def get(self, group_id: str, tp: TopicPartition) -> OffsetCommitValue | None:
-        """A group's offset for a partition; None if there is none."""
+        """Return a group's committed offset for a partition, or None if there is no such offset."""
         return self.of_group(group_id).get(tp)
 
     def put(self, group_id: str, tp: TopicPartition, value: OffsetCommitValue) -> None:

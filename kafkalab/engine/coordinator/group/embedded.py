@@ -3,9 +3,9 @@
 The classic group protocol treats subscriptions and assignments as opaque bytes. For a classic group, the coordinator decodes them for two
 purposes: to keep the offsets of subscribed topics from expiring, and to display the assignment.
 
-The version 0 fields are enough for both purposes, and later versions only append fields. The data starts with an int16 version. A
-subscription continues with an array of topics. An assignment continues with an array of (topic, array of partitions). The later fields are
-decoded only for classic members of a consumer group.
+The coordinator needs only the version 0 fields for this, and later versions only append fields. Both formats start with an int16 version.
+In a subscription, this is followed by an array of topics. In an assignment, it is followed by an array of (topic, array of partitions). The
+newer fields are decoded only for consumer group members that use the classic protocol.
 """
 
 from __future__ import annotations
@@ -60,8 +60,8 @@ def subscribed_topics(data: bytes) -> frozenset[str] | None:
 
 
 def worker_url(data: bytes) -> str:
-    """Return the REST URL that follows the version field in a Connect worker's metadata. Return an empty string if the bytes are in a
-    different format.
+    """Extract a Connect worker's REST URL from its member metadata, where the URL follows the version field. Return an empty string if the
+    metadata is in a different format.
     """
     try:
         url, _ = _read_string(data, 2)

@@ -13,9 +13,9 @@ MEMBERS_MAX: Final = 4_096
 
 
 class MemberIdentities:
-    """A bounded cache of the client application and instance of each group member in a shard.
+    """A bounded cache that maps each group member in a shard to its client application and instance.
 
-    An entry can be lost through eviction or a coordinator change. The member's next heartbeat restores it.
+    An entry may be evicted, or lost when the coordinator changes. The member's next heartbeat restores it.
     """
 
     def __init__(self) -> None:

@@ -186,7 +186,7 @@ class GroupOffsets:
         return [(key, None) for key in dict.fromkeys([*keys, *self._pending_keys(group_id)])]
 
     def expired(self, group: Group) -> tuple[list[CoordinatorRecord], bool]:
-        """Return tombstones for a group's expired offsets, and a flag that is True if the group has no other offsets."""
+        """Return the tombstones for a group's expired offsets, and whether deleting them would leave the group with no offsets."""
         offsets = self._committed.of_group(group.group_id)
         pending = self._pending_keys(group.group_id)
         age_from_ms = group.offsets_age_from_ms
@@ -209,7 +209,7 @@ class GroupOffsets:
         return [key for key in self._context.writes.pending_keys() if isinstance(key, OffsetCommitKey) and key.group == group_id]
 
     def of_deleted_topics(self, topics: Mapping[str, uuid.UUID]) -> list[CoordinatorRecord]:
-        """Build tombstones for the offsets of deleted topics. ``topics`` maps topic names to ids."""
+        """Build tombstones for the offsets that were committed for deleted topics. ``topics`` maps topic names to ids."""
         keys = [
             OffsetCommitKey(group_id, tp.topic, tp.partition)
             for group_id, tp, value in self._committed.of_topics(topics)

@@ -8,9 +8,9 @@ request. Once the assignment is committed to the log, each member receives its o
 Pending requests are completed later through their callbacks. When this broker stops being the coordinator, the members find the new
 coordinator and rejoin.
 
-Only one record is persisted per generation, so the in-memory state can be newer than the log: membership changes are applied in memory
-first and persisted with the next generation. Once the shard has loaded, a committed record only confirms that the assignment was stored or
-that the group was deleted.
+The in-memory state can be ahead of the log, because only one record is written per generation. Membership changes take effect in memory
+first, and are persisted with the next generation. After the shard has loaded, replaying a record merely confirms that an assignment was
+stored or that a group was deleted.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ def member_name(member: ClassicMember) -> str:
 
 
 def _with_reason(cause: str, note: str | None) -> str:
-    """Append the client-supplied reason to the description of a rebalance's cause."""
+    """Append the reason given by the client to the message that explains why the group is rebalancing."""
     return translatable("{cause} ({note})").format(cause=cause, note=note) if note else cause
 
 
@@ -69,7 +69,7 @@ def milliseconds(ms: int) -> str:
 
 
 class ClassicGroups:
-    """The classic groups of one shard, and their rebalances."""
+    """Manages the classic groups in a shard and runs their rebalances."""
 
     def __init__(
         self,
@@ -206,7 +206,7 @@ class ClassicGroups:
             result = self._join_new(caller, request, protocols, group, respond)
         elif member_id in group.pending_join:
             if request.group_instance_id is not None:
-                # Only dynamic members receive pending member ids, so reject a static member that sends one.
+                # Pending member ids are issued only to dynamic members, so reject a static member that tries to join with one.
                 refuse_join(respond, Errors.UNKNOWN_MEMBER_ID, member_id)
             else:
                 result = self._add_member(caller, request, protocols, group, member_id, respond)
@@ -268,7 +268,7 @@ class ClassicGroups:
             case GroupState.PREPARING_REBALANCE:
                 cause = translatable("member {member} rejoined").format(member=name)
             case GroupState.STABLE if group.leader_id == member.member_id:
-                # The leader rejoins when an input to the assignment, such as topic metadata, has changed.
+                # The leader rejoins to trigger a rebalance when something that affects the assignment has changed, such as topic metadata.
                 cause = translatable("leader {member} requested a rebalance").format(member=name)
             case GroupState.COMPLETING_REBALANCE | GroupState.STABLE if not is_same:
                 cause = translatable("member {member} changed its subscription").format(member=name)
@@ -378,8 +378,8 @@ class ClassicGroups:
                         if caller.version >= SKIP_ASSIGNMENT_FROM:
                             body["skip_assignment"] = group.leader_id == new_id
                         else:
-                            # Return the leader's old member id, so that the rejoining member does not act as the leader and compute a new
-                            # assignment.
+                            # Report the previous leader id. If the rejoining member saw its own new id here, it would act as the leader and
+                            # compute a new assignment.
                             body["leader"] = leader_before or ""
                             body["members"] = ()
                         member.answer_join(body)
@@ -433,7 +433,9 @@ class ClassicGroups:
         return self._complete_join(group)
 
     def _maybe_complete_join(self, group: ClassicGroup) -> Result | None:
-        """Complete the join phase if all members have joined. The initial rebalance always waits for the initial rebalance delay."""
+        """Complete the join phase if all members have joined. A group's first rebalance always waits until the initial delay has
+        elapsed.
+        """
         if group.state is GroupState.PREPARING_REBALANCE and group.previous_state is not GroupState.EMPTY and group.has_all_members_joined:
             return self._complete_join(group)
         return None

@@ -16,7 +16,7 @@ from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
 from kafkalab.engine.telemetry.events import OffsetMove
 
 SERIES_GAP_MS: Final = 60_000
-"""The maximum interval between consecutive commits for them to count as a consumer's periodic commits."""
+"""Consecutive commits that are at most this far apart are assumed to be a consumer's periodic commits."""
 SERIES_REPORTED_MAX: Final = 3
 SERIES_KEPT_MAX: Final = 1_000
 
@@ -30,8 +30,8 @@ class Resets:
     def moves(
         self, commit: OffsetCommit, before: Mapping[TopicPartition, OffsetCommitValue], *, had_members: bool, now_ms: float
     ) -> list[OffsetMove]:
-        """Return the offsets that were reset by a commit from outside the group. Return an empty list if the commit appears to come from an
-        ordinary consumer.
+        """Given a commit from a client that is not a group member, return the offsets that it reset. Return an empty list if the client
+        appears to be an ordinary consumer.
         """
         new = {entry.topic_partition: entry.offset for entry in commit.partitions}
         moves = [OffsetMove(*tp, before[tp].offset if tp in before else -1, offset) for tp, offset in sorted(new.items())]

@@ -120,7 +120,7 @@ class GroupCoordinator:
         self.runtime.on_resigned(partition)
 
     def on_image(self, delta: MetadataDelta, image: MetadataImage) -> None:
-        """Apply a metadata change: update the partition count of ``__consumer_offsets``, and delete the committed offsets of deleted
+        """Apply a metadata change: update the ``__consumer_offsets`` partition count, and remove the committed offsets for any deleted
         topics.
         """
         changed = self._topics.update(delta, image)
@@ -169,7 +169,7 @@ class GroupCoordinator:
         :raises ApiError: when this broker cannot accept the member.
         """
         low, high = self._config.get_int("group.min.session.timeout.ms"), self._config.get_int("group.max.session.timeout.ms")
-        # Validate the timeout first, because every broker rejects an invalid timeout, whether or not it is the group's coordinator.
+        # Validate the timeout before checking whether this broker is the coordinator, because any broker must reject an invalid timeout.
         if request.group_id.strip() and not low <= request.session_timeout <= high:
             raise ApiError(Errors.INVALID_SESSION_TIMEOUT)
         self.runtime.run(self._partition_for_non_empty_id(request.group_id), lambda shard: shard.join(caller, request, respond))
@@ -230,7 +230,7 @@ class GroupCoordinator:
         shard.streams.heartbeat(caller, request, topology, create_topics, respond)
 
     def expire_streams_member(self, group_id: str, member_id: str, answer: Callable[[Errors], None]) -> None:
-        """Expire a streams group member's session for fault injection.
+        """Force a streams group member's session to expire. Used for fault injection.
 
         :raises ApiError: if the member is unknown to this broker.
         """
@@ -245,7 +245,7 @@ class GroupCoordinator:
         self.runtime.active_shard(self._partition_or_raise(request.group_id)).streams.store_description(request)
 
     def share_groups(self, group_id: str, *, only_reads: bool = False) -> ShareGroups:
-        """Return the share group manager of the shard that owns a group id.
+        """Return the share group manager that is responsible for a group id.
 
         :raises ApiError: if the group id is invalid, or this broker is not the group's coordinator.
         """
@@ -296,7 +296,7 @@ class GroupCoordinator:
         require_stable: bool,
         answer: FetchAnswer,
     ) -> None:
-        """Handle one group of an OffsetFetch request. Consumer protocol members supply their id and epoch.
+        """Fetch the offsets for one group in an OffsetFetch request. Members that use the consumer protocol also send their id and epoch.
 
         :raises ApiError: if this broker is not the group's coordinator, or the member's epoch is not current.
         """
@@ -341,7 +341,7 @@ class GroupCoordinator:
         respond({"error_code": Errors.NONE, "groups": groups})
 
     def describe_groups(self, group_ids: Sequence[str], version: int, respond: Respond[DescribeGroupsResponse.Body]) -> None:
-        """Handle a DescribeGroups request; each group has its own result."""
+        """Handle a DescribeGroups request, returning a separate result for each group."""
         respond({"groups": [self._describe(group_id, version) for group_id in group_ids]})
 
     def _describe(self, group_id: str, version: int) -> DescribeGroupsResponse.Group.Body:
@@ -359,7 +359,7 @@ class GroupCoordinator:
         return dead
 
     def describe_consumer_groups(self, group_ids: Sequence[str], respond: Respond[ConsumerGroupDescribeResponse.Body]) -> None:
-        """Handle a ConsumerGroupDescribe request; each group has its own result."""
+        """Handle a ConsumerGroupDescribe request, returning a separate result for each group."""
         respond({"groups": [self._describe_consumer_group(group_id) for group_id in group_ids]})
 
     def _describe_consumer_group(self, group_id: str) -> ConsumerGroupDescribeResponse.Group.Body:

@@ -108,7 +108,7 @@ class GroupShard:
             self.shares.replay(key.group_id, key, value)
 
     def begin(self, load_ms: float) -> None:
-        """Called when the log has been loaded. Starts all member sessions and periodic offset expiration."""
+        """Called when the log has been loaded. Starts the members' session timers and the periodic check for expired offsets."""
         self.groups.resume()
         for home in self.all_groups.with_epochs:
             home.resume()
@@ -251,5 +251,5 @@ class GroupShard:
         return self._delete(emptied, records, lambda error: None) if records or emptied else None
 
     def topics_deleted(self, topics: Mapping[str, uuid.UUID]) -> Result:
-        """Delete the offsets of deleted topics. ``topics`` maps topic names to ids."""
+        """Remove the committed offsets for topics that have been deleted. ``topics`` maps topic names to ids."""
         return Result(self.offsets.of_deleted_topics(topics))

@@ -35,4 +35,4 @@ VALID_PREVIOUS: Final[Mapping[GroupState, frozenset[GroupState]]] = MappingProxy
         GroupState.DEAD: frozenset(GroupState),
     }
 )
-"""The valid previous states of each state."""
+"""Maps each state to the states that can transition to it."""

@@ -22,7 +22,7 @@ fields: the version in use and the latest supported version.
 """
 NAMED_TOPOLOGIES_FROM: Final = 10
 SUBTOPOLOGIES_MAX, TASKS_MAX = 500, 10_000
-"""Limits on the topology size. Without them, a few bytes from a client could declare a topology large enough to freeze the UI."""
+"""Limits on the topology size. Without them, a client could freeze the UI by sending a few bytes that describe a huge topology."""
 _REPARTITION_ENDINGS: Final = ("-repartition", "-subscription-registration-topic", "-subscription-response-topic")
 
 
@@ -37,7 +37,7 @@ def classic_facts(group_id: str, members: Iterable[tuple[str, bytes, bytes]]) ->
     for member_id, subscription, assignment in members:
         partitions = assigned_partitions(assignment)
         active, standby = _tasks(user_data_of(assignment, is_assignment=True))
-        # The active task list has one entry per assigned partition, in the same order.
+        # The active tasks and the assigned partitions are parallel lists.
         for (name, number), (topic, _) in zip(active, partitions, strict=False):
             sources.setdefault(name, set()).add(topic)
             counts[name] = max(counts.get(name, 0), number + 1)

@@ -38,8 +38,8 @@ from kafkalab.engine.telemetry.levels import (
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
 LEVELS_PER_TURN_MAX: Final = 250
-"""The maximum number of groups to report before yielding to the event loop. The same limit applies separately to offsets. The limit matters
-just after a shard has loaded, when every group and offset has to be reported.
+"""The maximum number of groups, and of offsets, to report before yielding to the event loop. This matters just after a shard has loaded,
+when every group and offset has to be reported.
 """
 
 
@@ -125,7 +125,7 @@ class GroupTelemetry:
         is_settled: bool = False,
         is_delayed: bool = False,
     ) -> None:
-        """Report a rebalance step for a group of any type."""
+        """Report rebalance progress for any type of group."""
         self._sink.emit(
             RebalanceStepped(
                 at_ms=float(self._clock.wall_ms()),
@@ -186,8 +186,8 @@ class GroupTelemetry:
                 took_ms=took_ms,
             )
         )
-        # Mark only the groups as changed. Log replay has already marked every offset, including deleted offsets whose deletion the previous
-        # coordinator may not have reported.
+        # Only the groups need to be marked as changed, because the offsets were marked while the log was replayed. That includes deleted
+        # offsets, in case the previous coordinator never reported their deletion.
         self._changed_groups.update(self._group_ids())
         if self._changed_groups or self._changed_offsets:
             self._arm()
@@ -215,7 +215,7 @@ class GroupTelemetry:
             self._arm()
 
     def close(self) -> None:
-        """Stop sending telemetry for this shard's groups. Their next coordinator takes over the reporting."""
+        """Stop sending telemetry for this shard's groups. The new coordinator will report them from now on."""
         self._timer.cancel()
         self._ids_at_close = self._group_ids()
         self._changed_groups.clear()

@@ -72,17 +72,15 @@ class ShareStateClient:
         self.call(ApiKey.READ_SHARE_GROUP_STATE, key, asked, lambda result: on_done(result.error, None if result.error else result.state))
 
     def write(self, key: SharePartitionKey, state: ShareState, leader_epoch: int, on_done: Callable[[Errors], None]) -> None:
-        """Persist a share partition's start offset and its changed state batches. The write may have succeeded even if an error is
-        returned.
+        """Persist a share partition's start offset and any state batches that have changed. The write may have succeeded even if an error
+        is returned.
         """
         self.call(ApiKey.WRITE_SHARE_GROUP_STATE, key, state._replace(leader_epoch=leader_epoch), lambda result: on_done(result.error))
 
     def call(
         self, api: ApiKey, key: SharePartitionKey, state: ShareState, answer: Answer, is_wanted: Callable[[], bool] = lambda: True
     ) -> None:
-        """Send a request for one partition. If ``is_wanted`` returns False, the request is no longer retried and fails with
-        NOT_COORDINATOR.
-        """
+        """Send a request for one partition. Once ``is_wanted`` returns False, retries stop and the request fails with NOT_COORDINATOR."""
         self._queue(_StateCall(api, key, state, answer, is_wanted, self._clock.now_ms() + self._config.get_int("request.timeout.ms")))
 
     def close(self) -> None:
@@ -119,8 +117,8 @@ class ShareStateClient:
                 topics.setdefault(key.topic_id, []).append({"partition": key.partition, **to_fields(call.state, REQUEST_FIELDS[api])})
             self._under_way[broker_id] = self._under_way.get(broker_id, 0) + 1
             body = {"group_id": group_id, "topics": [{"topic_id": topic_id, "partitions": rows} for topic_id, rows in topics.items()]}
-            # A running coordinator responds even if its write times out. If there is no response after twice the write timeout, treat the
-            # coordinator as unavailable.
+            # A live coordinator always responds, even if its write times out. If no response arrives within twice the write timeout, assume
+            # that the coordinator is unavailable.
             timeout_ms = 2 * self._config.get_int("share.coordinator.write.timeout.ms")
             any_api: Any = api
             self.network.send(broker_id, any_api, body, partial(self._on_response, broker_id, sent.values()), timeout_ms=timeout_ms)
@@ -146,8 +144,8 @@ class ShareStateClient:
     def _on_call_result(self, call: _StateCall, answer: StateAnswer) -> None:
         is_transient = answer.error in _TRANSIENT
         if answer.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
-            # The coordinator does not know the partition. Retry if it exists in this broker's metadata, because the coordinator's metadata
-            # may be out of date.
+            # The coordinator reported an unknown partition. Its metadata may be out of date, so retry if the partition exists in this
+            # broker's metadata.
             topic = self._image.topic_by_id(call.key.topic_id)
             is_transient = topic is not None and call.key.partition in topic.partitions
         if is_transient and self._clock.now_ms() < call.gives_up_ms and not self._is_closed:

@@ -72,7 +72,7 @@ class ShareCoordinator:
         return partition_of(key, count)
 
     def handle(self, api: ApiKey, key: SharePartitionKey, asked: ShareState, answer: Answer) -> None:
-        """Handle one partition of a request. The callback may run before this method returns."""
+        """Handle the part of a request that applies to one partition. The callback may run before this method returns."""
         try:
             shard_of = self.runtime.readable_shard if api is ApiKey.READ_SHARE_GROUP_STATE_SUMMARY else self.runtime.active_shard
             shard = shard_of(self.partition_for(coordinator_key(key)))

@@ -43,7 +43,7 @@ _UNREADABLE: Final = RecordValue()
 
 Answer = Callable[[StateAnswer], None]
 StateCommand = Callable[["ShareShard", SharePartitionKey, ShareState], tuple[CoordinatorRecord | None, ShareState]]
-"""An operation on one share partition. It takes the share state from a request, and returns the record to write and the state to send in
+"""An operation on one share partition. Given the share state sent in a request, it returns the record to write and the state to include in
 the response.
 """
 
@@ -129,7 +129,7 @@ class ShareShard:
         self._report_timer.cancel()
 
     def _report(self) -> None:
-        """Send the start offsets of share partitions as telemetry. The UI displays them in the same way as committed offsets."""
+        """Report each share partition's start offset to the UI, which displays it like a committed offset."""
         keys, self._unreported = self._unreported, {}
         for key in keys:
             topic, stored = self._image.topic_name(key.topic_id), self._stored.get(key)

@@ -1,4 +1,4 @@
-"""The persisted state of a share partition, and its mapping to the message fields of the five share coordinator APIs."""
+"""The persisted state of a share partition, and functions that convert it to and from the messages of the five share coordinator APIs."""
 
 from __future__ import annotations
 
@@ -18,10 +18,12 @@ class ShareState(NamedTuple):
     state_epoch: int = 0
     """The group epoch in which the state was initialized. Used to fence a partition leader that is unaware of an offset reset."""
     start_offset: int = UNSET
-    """Delivery is complete for all records before this offset. If unset, the leader applies ``share.auto.offset.reset``."""
+    """The share partition's start offset. All earlier records have completed delivery. If it is not set, the leader uses
+    ``share.auto.offset.reset``.
+    """
     batches: tuple[StateBatch, ...] = ()
     delivery_complete_count: int = UNSET
-    """The number of records after the start offset whose delivery is complete."""
+    """The number of records after the start offset that have completed delivery."""
     leader_epoch: int = UNSET
 
 

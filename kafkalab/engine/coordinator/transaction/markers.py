@@ -75,13 +75,13 @@ class MarkerSender:
         self._timer = Alarm(clock)
 
     def write(self, transactional_id: str, value: TransactionLogValue, *, coordinator_epoch: int) -> None:
-        """Write the markers of a prepared transaction."""
+        """Write the markers for a transaction that is in the PrepareCommit or PrepareAbort state."""
         self.cancel(transactional_id)
         ending = self._endings[transactional_id] = _PendingMarkers(transactional_id, value, coordinator_epoch)
         self._enqueue(ending, set(ending.missing))
 
     def missing(self, transactional_id: str, partitions: frozenset[TopicPartition]) -> Collection[TopicPartition]:
-        """The transaction's partitions that have no marker yet."""
+        """Return the partitions in the transaction whose markers have not been written yet."""
         ending = self._endings.get(transactional_id)
         return partitions if ending is None else ending.missing
 

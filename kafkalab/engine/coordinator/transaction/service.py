@@ -133,7 +133,9 @@ class TransactionCoordinator:
         self.runtime.on_resigned(partition)
 
     def on_image(self, delta: MetadataDelta) -> None:
-        """Apply a metadata change. If the change took leadership away from this broker, the affected shards are already closed."""
+        """Apply a metadata change. If this broker lost leadership of any partitions in the change, their shards have already been closed by
+        this point.
+        """
         if self._given_up and any(topic.name == TRANSACTIONS_TOPIC for topic in delta.deleted_topics.values()):
             # The transaction state topic was deleted, so no other coordinator will take over these transactional ids. Remove their
             # telemetry.
@@ -236,7 +238,9 @@ class TransactionCoordinator:
     # --- administration --------------------------------------------------------------------------
 
     def describe(self, transactional_id: str) -> DescribeTransactionsResponse.TransactionState.Body:
-        """Build a DescribeTransactions entry. While the transaction is completing, only partitions without a marker are listed."""
+        """Build a DescribeTransactions entry. While a transaction is being committed or aborted, the entry lists only the partitions that
+        are still waiting for a marker.
+        """
         try:
             _check_id(transactional_id)
             value = self.runtime.readable_shard(self.partition_for(transactional_id)).by_id.get(transactional_id)

@@ -1,11 +1,11 @@
 """The transactional ids stored in one ``__transaction_state`` partition. The shard runs on the partition's leader.
 
-The state of a transactional id is its last committed record. While a state change is being written (a new record or the transaction
-markers), requests for the id are rejected with CONCURRENT_TRANSACTIONS, and clients retry.
+A transactional id's last committed record defines its state. While a new record or the transaction markers are being written, requests for
+that id fail with CONCURRENT_TRANSACTIONS, and the client retries.
 
-Requests to add partitions are queued briefly instead, because they routinely arrive during these writes. This happens because a producer
-starts its next transaction as soon as the previous outcome is final. The leaders of all partitions that it writes to then send
-AddPartitionsToTxn requests at the same time.
+AddPartitionsToTxn requests are an exception. They are queued briefly rather than rejected, because they routinely arrive during these
+writes. A producer starts its next transaction as soon as the previous commit or abort is final, and every partition leader that it writes
+to then sends such a request at the same time.
 
 A transaction completes in two phases. First, a prepare record makes the outcome final, even across a coordinator failover. Then markers are
 written to all of the transaction's partitions, and a second record marks the transaction as complete.
@@ -46,7 +46,7 @@ ProducerAnswer = Callable[[Errors, ProducerIdAndEpoch | None], None]
 
 COMPLETE_RETRY_MS: Final = 100
 WAIT_MS: Final = 1_000
-"""The maximum time that a request to add partitions waits for a pending state change."""
+"""How long an AddPartitionsToTxn request may wait for a pending state change to complete."""
 WAITING_MAX: Final = 1_000
 """The maximum number of waiting requests per transactional id."""
 TAGGED_FIELDS_SINCE: Final = 1
@@ -67,7 +67,7 @@ class AddedPartitions(NamedTuple):
 
 
 class TransactionShard:
-    """Handles the requests of transactional producers."""
+    """Handles requests from transactional producers."""
 
     def __init__(
         self,
@@ -99,7 +99,7 @@ class TransactionShard:
 
     @property
     def by_id(self) -> Mapping[str, TransactionLogValue]:
-        """The last committed record of each transactional id."""
+        """The last committed record for each transactional id."""
         return self._by_id
 
     # --- for the runtime -------------------------------------------------------------------------
@@ -140,8 +140,8 @@ class TransactionShard:
     # --- InitProducerId --------------------------------------------------------------------------
 
     def needs_producer_id(self, transactional_id: str, *, may_be_new: bool) -> bool:
-        """Whether the next operation on a transactional id may need a new producer id. A producer id must be replaced when it runs out of
-        epochs.
+        """Whether the next operation on a transactional id may need a new producer id. A new id is needed when the producer epoch is about
+        to overflow.
 
         :param may_be_new: whether the operation can create the transactional id, which also requires a new producer id.
         """
@@ -159,7 +159,7 @@ class TransactionShard:
     ) -> Result:
         """Assign a producer a new epoch, which fences all earlier producers with the same transactional id.
 
-        An ongoing transaction is aborted first, and the producer must retry.
+        If a transaction is still open, it is aborted first, and the producer must retry the request.
 
         :param expected: the previous id and epoch of a producer that is recovering from an error.
         :raises ApiError: if the producer itself is fenced or must retry.
@@ -298,7 +298,7 @@ class TransactionShard:
         """Commit or abort the producer's transaction. Respond once the outcome is final; the markers are written later.
 
         :param version: the client's transaction version.
-        :raises ApiError: if the producer is fenced, or the transaction's state does not allow this outcome.
+        :raises ApiError: if the producer is fenced, or the requested commit or abort is not allowed in the transaction's current state.
         """
         if version < EPOCH_BUMP_SINCE:
             return self._end_and_keep_epoch(transactional_id, producer, is_commit=is_commit, version=version, answer=answer)

@@ -42,4 +42,4 @@ VALID_PREVIOUS: Final[Mapping[TransactionState, frozenset[TransactionState]]] = 
         TransactionState.COMPLETE_ABORT: frozenset({TransactionState.PREPARE_ABORT}),
     }
 )
-"""The valid previous states of each state."""
+"""Maps each state to the states that can transition to it."""

@@ -58,7 +58,7 @@ class TransactionTelemetry:
         )
 
     def close(self) -> None:
-        """Stop sending telemetry for this shard's transactional ids. Their next coordinator takes over the reporting."""
+        """Stop sending telemetry for this shard's transactional ids. The new coordinator will report them from now on."""
         self._timer.cancel()
         self._changed.clear()
 

@@ -42,14 +42,14 @@ def next_producer_of(value: TransactionLogValue) -> ProducerIdAndEpoch:
 
 
 def is_exhausted(epoch: int) -> bool:
-    """Whether this is the last epoch that a producer id can use. The maximum epoch value is reserved for the markers of that producer id's
-    final transaction.
+    """Whether the producer id has reached its last usable epoch. The highest possible epoch is reserved for the markers that end its final
+    transaction.
     """
     return epoch >= EPOCH_MAX - 1
 
 
 def partitions_of(value: TransactionLogValue) -> frozenset[TopicPartition]:
-    """The partitions of the current transaction."""
+    """Return the partitions in the current transaction."""
     return frozenset(
         TopicPartition(item.topic, partition) for item in value.transaction_partitions or () for partition in item.partition_ids
     )

@@ -1,4 +1,4 @@
-"""Decides which records of a batch survive compaction.
+"""Decides which records in a batch survive compaction.
 
 In the dirty section, a record is kept if its offset is in the offset map. In the clean section, it is kept unless a later record has the
 same key. Tombstones and markers are also kept until their delete horizon.
@@ -179,7 +179,7 @@ class BatchFilter:
                 if offset > latest:
                     chosen.append(number)
                 elif key is None:
-                    # Count only the keyless records in the clean section. Keyless records in the dirty section were already counted when
+                    # Count records without keys only if they are in the clean section. Those in the dirty section were already counted when
                     # that section was read.
                     self._stats.records_without_key += offset < self._first_dirty_offset
                 else:

@@ -15,7 +15,7 @@ from kafkalab.engine.telemetry.outlines import CleanerLimit
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogToClean:
-    """A compaction candidate: a log with ``cleanup.policy=compact``, and the extent of its dirty section."""
+    """A log that is a candidate for compaction (``cleanup.policy=compact``), along with the offset range of its dirty section."""
 
     log: Log
     first_dirty_offset: int
@@ -24,8 +24,8 @@ class LogToClean:
     limit: CleanerLimit
     """The reason why the segment at ``first_uncleanable_offset`` cannot be compacted yet."""
     limit_ends_ms: int
-    """The time at which the first uncleanable segment becomes older than ``min.compaction.lag.ms``, or -1 if the segment is uncleanable for
-    a different reason.
+    """When the first uncleanable segment will be old enough to satisfy ``min.compaction.lag.ms``, or -1 if something else prevents it from
+    being compacted.
     """
     last_stable_offset: int
     clean_bytes: int

@@ -1,4 +1,4 @@
-"""Rebuilds batches from which compaction removed records, as Kafka does.
+"""Rebuilds a batch after compaction has removed some of its records, in the same way as Kafka.
 
 Offsets, sequence numbers, the leader epoch and the last offset are preserved, so followers and producers are unaffected. Timestamps are
 also preserved, but re-encoded against a new base timestamp.
@@ -30,7 +30,7 @@ _KEPT_BITS: Final = CODEC_MASK | LOG_APPEND_TIME_BIT | TRANSACTIONAL_BIT | CONTR
 
 
 class KeptRecords:
-    """The records of a batch that compaction keeps."""
+    """The records in a batch that survive compaction."""
 
     __slots__ = ("chosen", "has_tombstones", "starts")
 
@@ -53,7 +53,7 @@ def empty_batch(header: BatchHeader) -> bytes:
 
 
 def with_horizon(chunk: bytes, at: int, header: BatchHeader, horizon: int) -> bytes:
-    """Return the batch at position ``at`` with a delete horizon set and all records kept.
+    """Return a copy of the batch at position ``at`` with its delete horizon set. No records are removed.
 
     :raises ApiError: if the batch is corrupt.
     """

@@ -1,8 +1,8 @@
 """Tracks transactions during compaction.
 
-Compaction stays below the last stable offset, so it only encounters completed transactions. Aborted records are removed immediately. A
-marker is kept while any batch of its transaction remains, and for another ``delete.retention.ms`` after that. This ensures that a consumer
-that has read the transaction's records also sees its marker.
+Compaction never goes past the last stable offset, so it sees only completed transactions. Aborted records are removed immediately. A marker
+is kept until all of its transaction's batches have been removed, and then for another ``delete.retention.ms``. This ensures that a consumer
+that has read the transaction's records also sees the marker.
 """
 
 from __future__ import annotations
@@ -44,8 +44,8 @@ class CleanedTransactions:
             heapq.heappush(self._pending, (entry.first_offset, entry.producer_id, entry))
 
     def on_marker(self, header: BatchHeader, control_type: ControlType | None) -> bool:
-        """Process a transaction marker, and return whether the marker is obsolete. A marker is obsolete once compaction has removed all
-        batches of its transaction.
+        """Process a transaction marker, and return whether it is obsolete. A marker becomes obsolete once compaction has removed every
+        batch in its transaction.
 
         :param control_type: the marker's type, or None for an empty control batch.
         """

@@ -73,9 +73,9 @@ class CleaningRequest:
 class LogCleaner:
     """Compacts logs whose ``cleanup.policy`` includes ``compact``. The cleaner runs between calls to :meth:`start` and :meth:`stop`.
 
-    :param moving: the logs that are being copied to another log directory. These logs must not be compacted. The copy inherits the
-        original's first dirty offset. If compaction advanced that offset, uncompacted records that were already copied would be treated as
-        clean.
+    :param moving: the logs that are being copied to another log directory. They must not be compacted, because the copy inherits the
+        original's first dirty offset. If compaction advanced that offset, records that had already been copied would be treated as clean
+        without ever having been compacted.
     """
 
     def __init__(
@@ -119,7 +119,7 @@ class LogCleaner:
         self._timer = Alarm(clock)
         self._began_ms = 0.0
         self._pace = CleanerPace()
-        # A compaction counter, used to ignore sync callbacks from aborted compactions.
+        # Identifies the current compaction run, so that file sync callbacks from an aborted run can be ignored.
         self._run = 0
 
     def start(
@@ -322,7 +322,7 @@ class LogCleaner:
             self._done(cleaning)
 
     def _throttle(self, moved: int, began_ms: float) -> None:
-        """Pause long enough to stay within the cleaner's share of event loop time and its I/O rate limit."""
+        """Pause for long enough that the cleaner exceeds neither its share of the event loop's time nor its I/O rate limit."""
         now_ms = self._clock.now_ms()
         activity = self._seen_activity if self._activity is None else self._activity()
         is_busy, self._seen_activity = activity != self._seen_activity, activity

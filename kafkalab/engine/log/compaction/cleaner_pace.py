@@ -6,16 +6,16 @@ from typing import Final
 
 SLICE_MS: Final = 1.0
 SLICE_MS_MAX: Final = 4.0
-"""The maximum length of a compaction time slice. If a busy event loop makes a pause last longer than planned, the next slice is extended to
+"""The maximum length of a compaction time slice. If the cleaner resumes late because the event loop was busy, its next slice is extended to
 compensate, up to this limit.
 """
 SLICE_BYTES_MAX: Final = 4 * 1024 * 1024
 BUSY_SHARE: Final = 0.5
-"""The cleaner's share of event loop time under client load. This matches what a dedicated cleaner thread would get if it shared a CPU core
-with the event loop.
+"""The fraction of the event loop's time that the cleaner may use while clients are active. A dedicated cleaner thread would get the same
+share if it ran on the same CPU core as the event loop.
 """
 IDLE_SHARE: Final = 0.9
-"""The cleaner's share of event loop time when there are no requests."""
+"""The fraction of the event loop's time that the cleaner may use when there are no requests."""
 
 _PORTION_SECONDS: Final = 0.1
 
@@ -27,9 +27,10 @@ class CleanerPace:
         self._share = BUSY_SHARE
         # The scheduled end of the current pause.
         self._due_ms = 0.0
-        # Extra working time for the current time slice, granted because the previous pause lasted longer than planned.
+        # Extra time added to the current time slice, to make up for a pause that lasted longer than planned.
         self._credit_ms = 0.0
-        # How far the cleaner is ahead of its I/O rate limit: the time that its I/O should have taken, minus the time that has elapsed.
+        # How long the cleaner has to wait to get back under its I/O rate limit. This is the time that its I/O would have taken at that
+        # rate, minus the time that has actually elapsed.
         self._io_debt_ms = 0.0
         self._io_debt_at_ms = 0.0
 

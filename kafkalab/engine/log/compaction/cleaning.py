@@ -252,7 +252,9 @@ class Cleaning:
     # --- reading ------------------------------------------------------------------------------------
 
     def _chunks(self, segment: Segment, position: int) -> Iterator[tuple[bytes, list[tuple[int, BatchHeader]], int]]:
-        """Read the segment in chunks. Yield each chunk with the positions, headers and total size of its complete batches."""
+        """Read the segment in chunks. For each chunk, yield the data along with the positions, headers and total size of the complete
+        batches in it.
+        """
         size = segment.size
         next_bytes = 0  # the size of the next batch, if its header was included in the previous chunk
         while position < size:

@@ -1,6 +1,6 @@
 """Maps each key in the dirty section of a log to its latest offset.
 
-The map has a memory limit, which accounts for Python object overhead. Long keys are stored as digests, so that all entries are about the
+The map's memory usage, including Python object overhead, is limited. Long keys are stored as digests, so that all entries are about the
 same size.
 
 The map's values are "tagged offsets", which pack an offset and a tombstone flag into one integer: ``2 * offset + is_tombstone``. Tagged
@@ -17,8 +17,8 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
 ENTRY_BYTES: Final = 170
-"""The measured memory usage per offset map entry while the map is growing. It includes the hash table slot, the key and the offset. The
-offset is stored twice: in the map and in :class:`LatestOffsets`.
+"""The memory used by each offset map entry, measured while the map is growing. It includes the hash table slot, the key and two copies of
+the offset: one in the map and one in :class:`LatestOffsets`.
 """
 KEY_BYTES_MAX: Final = 32
 _DIGEST_BYTES: Final = KEY_BYTES_MAX + 1  # A digest is longer than any key that is stored unhashed, so the two can never collide.
@@ -71,8 +71,8 @@ class OffsetMap:
 
 
 class LatestOffsets:
-    """The offsets from an :class:`OffsetMap`, in sorted order. The cleaner uses them to select the records to keep from a batch without
-    reading the keys again.
+    """The offsets from an :class:`OffsetMap`, in sorted order. They let the cleaner decide which records in a batch to keep without reading
+    the keys again.
     """
 
     __slots__ = ("_buckets", "_sorted", "_sorted_number")
@@ -94,7 +94,7 @@ class LatestOffsets:
                 yield
 
     def between(self, first_offset: int, last_offset: int) -> list[int]:
-        """Return the stored offsets from ``first_offset`` to ``last_offset``, inclusive. They are sorted, and encoded by
+        """Return the stored offsets from ``first_offset`` to ``last_offset``, inclusive, in ascending order. Each offset is encoded with
         :func:`tagged_offset`.
         """
         first, end = first_offset * 2, last_offset * 2 + 2
@@ -112,8 +112,8 @@ class RecordStarts:
     """Caches the record positions found in the first compaction pass, so that the second pass does not have to parse the dirty batches
     again.
 
-    The cache is limited to a tenth of the memory used by an offset map with ``entries_max`` keys. A batch is not cached if it is small or
-    would exceed that limit.
+    The cache may use up to a tenth as much memory as an offset map with ``entries_max`` keys. Small batches and batches that do not fit
+    within this limit are not cached.
     """
 
     __slots__ = ("_by_offset", "_free_bytes")
@@ -123,7 +123,7 @@ class RecordStarts:
         self._by_offset: dict[int, bytes] = {}
 
     def put(self, base_offset: int, starts: list[int]) -> None:
-        """Cache the start positions of a batch's records, followed by the end position of the last record."""
+        """Cache the position at which each record in a batch starts, and the position at which the last record ends."""
         size_bytes = ENTRY_BYTES + 4 * len(starts)
         if len(starts) > _STARTS_MIN and size_bytes <= self._free_bytes:
             self._free_bytes -= size_bytes

@@ -1,1 +1,1 @@
-"""The storage layer for logs: real disks, with optional fault injection."""
+"""The storage layer that reads and writes log files on disk, with optional fault injection."""

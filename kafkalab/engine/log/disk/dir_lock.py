@@ -21,7 +21,8 @@ WINDOW: Final = "window"
 _HOLDER: Final = re.compile(rb"(\d+( [ -~]+)?\r?\n)?")
 """Matches the lock file contents written by KafkaLab and Apache Kafka."""
 
-# On Windows, other processes cannot read a locked byte range, so lock a position well past the process id.
+# On Windows, other processes cannot read a locked byte range. Lock a range far beyond the file's contents, so that the process id stays
+# readable.
 _WINDOWS_LOCK_POSITION: Final = 1 << 20
 
 if sys.platform == "win32":
@@ -70,7 +71,7 @@ else:
             except (BlockingIOError, PermissionError):
                 return False
             except OSError:
-                # The file system does not support byte-range locks, so Kafka cannot be holding one.
+                # The file system does not support byte-range locks, so Kafka cannot have locked the file either.
                 return True
             return True
 
@@ -97,7 +98,8 @@ class DirLock:
     """A directory lock, held from construction until :meth:`release`.
 
     :param note: a short description of the lock holder, which other processes can read.
-    :param file_name: the name of the lock file. A different name allows a second, independent lock on a running node's directory.
+    :param file_name: the name of the lock file. Pass a different name to take a separate lock on a directory that a running node has
+        already locked.
     :raises DirLocked: if another process or node holds the lock.
     :raises OSError: if the directory is not writable.
     """

@@ -54,7 +54,8 @@ def is_temporary(error: OSError) -> bool:
 def is_of_disk(error: OSError, read_directory: Callable[[], object]) -> bool:
     """Whether the error makes the whole log directory unusable, rather than a single file.
 
-    :param read_directory: reads the log directory and raises OSError on failure. Only called for ambiguous errors.
+    :param read_directory: a function that reads the log directory and raises OSError on failure. It is called only if the error code alone
+        does not show whether the disk has failed.
     """
     if getattr(error, "winerror", None) in _WINDOWS_DISK_ERRORS or error.errno in _DISK_ERRNOS:
         return True

@@ -1,7 +1,7 @@
 """File storage with injected disk faults and simulated power failures.
 
-While no faults are set, appends and reads are as fast as with :class:`FileStorage`. Faults are checked when a file is opened. When faults
-are set, all descriptors are closed, and affected files are reopened for every operation.
+When no faults are active, appends and reads are as fast as with :class:`FileStorage`, because the check for faults happens when a file is
+opened. Injecting a fault closes all file descriptors. From then on, the affected files are reopened for every operation.
 
 A power failure (:meth:`FaultyStorage.lose_unsynced`) discards all unsynced changes: bytes written after a file's last sync, new directory
 entries, and replacements of small files. Data that existed before this process first opened a file counts as synced. Truncations, renames
@@ -100,7 +100,7 @@ class FaultyStorage(FileStorage):
     # --- faults -------------------------------------------------------------------------------------
 
     def set_faults(self, faults: Iterable[DiskFault]) -> None:
-        """Replace all faults."""
+        """Replace the current set of injected faults."""
         self.close()
         self.faults.set(faults)
 
@@ -154,7 +154,7 @@ class FaultyStorage(FileStorage):
             except FileNotFoundError:
                 self._replaced[name] = None
         super().replace(path, content, sync=sync)
-        # Discard the synced size, which applied to the file's previous contents.
+        # The file has new contents, so the recorded number of synced bytes no longer applies.
         self._synced.pop(name, None)
         if sync:
             self._replaced.pop(name, None)
@@ -239,7 +239,7 @@ class FaultyStorage(FileStorage):
                     self._record_background_sync(file.path, size, inode)
             for directory, synced in names:
                 if unsynced := self._new_names.get(directory):
-                    # Entries created after the sync started are still unsynced.
+                    # The sync does not cover directory entries that were created after it started.
                     unsynced -= synced
         done(error)
 
@@ -249,7 +249,7 @@ class FaultyStorage(FileStorage):
         if inode == inode_now:
             # The file has not been replaced since the sync was requested.
             self._replaced.pop(path, None)
-        # Do not record the synced size if the file was truncated below that size during the sync.
+        # If the file was truncated during the sync and is now shorter than ``size``, do not record ``size`` bytes as synced.
         if self._synced.get(path, size) < size <= size_now:
             self.note_synced(path, size)
 
@@ -332,7 +332,8 @@ class FaultyStorage(FileStorage):
                 os.truncate(name, kept)
         for name in chain(*self._new_names.values()):
             if torn_tail_bytes and os.path.isfile(name):
-                # Keep the file: its directory entry is assumed to have reached the disk along with the torn write.
+                # When simulating a torn write, keep the new file. Part of its data reached the disk, so assume that its directory entry did
+                # too.
                 continue
             if os.path.isdir(name):
                 if not torn_tail_bytes:

@@ -1,4 +1,4 @@
-"""Limits the number of data files that all nodes in a process keep open.
+"""Limits the total number of open data files across all nodes in the process.
 
 Files and connections both count toward the process's file descriptor limit. A closed file is reopened on its next use, so a low limit only
 affects performance.
@@ -42,7 +42,7 @@ class OpenFilesBudget:
 
     @property
     def unused(self) -> int:
-        """The number of files that may still be opened."""
+        """The number of additional files that can be opened before the limit is reached."""
         return max(0, self._files_max - sum(holder.open_files_count for holder in tuple(self._holders)))
 
     @property
@@ -53,8 +53,8 @@ class OpenFilesBudget:
     def is_spent(self, holder: FileHolder) -> bool:
         """Whether a storage instance must close a file before it opens another.
 
-        Each instance has a guaranteed minimum: half of the open file limit, divided by the number of instances. This lets a node keep some
-        files open even if other nodes have used up the limit while it was stopped or idle.
+        Half of the open file limit is divided evenly among the storage instances as a guaranteed minimum. This lets a node keep some files
+        open even if other nodes reached the limit while it was stopped or idle.
         """
         holders = tuple(self._holders)
         share = self._files_max // (2 * max(1, len(holders)))

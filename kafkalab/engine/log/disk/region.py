@@ -1,8 +1,8 @@
 """File regions for zero-copy transfer with sendfile.
 
-A fetch response holds a region, and the kernel copies the region's bytes from the page cache to the socket. The bytes must not change until
-they are sent. A region keeps its file descriptor open, so it remains valid if the file is deleted or replaced. A region also detects if the
-file was truncated, because newer data may then have replaced the original bytes.
+A fetch response refers to a file region, whose bytes the kernel copies from the page cache to the socket. These bytes must not change until
+they are sent. The region keeps its file descriptor open, so it remains valid if the file is deleted or replaced. Truncation, however,
+allows new data to overwrite the original bytes, so the region checks whether the file has been truncated.
 """
 
 from __future__ import annotations
@@ -65,7 +65,7 @@ class FileRegion:
         return len(truncations) == self._truncations_seen or min(truncations[self._truncations_seen :]) >= self.position + self.size
 
     def read(self) -> bytes:
-        """Read all bytes; see :meth:`read_part`."""
+        """Read the entire region. See :meth:`read_part`."""
         return self.read_part(0, self.size)
 
     def read_part(self, at: int, size: int) -> bytes:

@@ -1,6 +1,6 @@
 """The file system interface used by logs, and its implementation for real disks.
 
-Data files are only ever appended to or truncated. Small files are replaced in their entirety. Each append is a single system call that
+Data files are only ever appended to or truncated. Small metadata files are rewritten in full. Each append is a single system call that
 writes to the page cache, so written data survives if the process is killed.
 """
 
@@ -76,7 +76,7 @@ class DataFile(Protocol):
 
 
 class Storage(Protocol):
-    """Access to directories and files. Disk errors raise OSError."""
+    """An interface for file and directory operations. Its methods raise OSError on disk errors."""
 
     def open(self, path: str) -> DataFile:
         """Open a data file. A missing file is created on the first append."""
@@ -126,7 +126,8 @@ class Storage(Protocol):
         """Block until a directory's entries are on disk."""
 
     def sync_later(self, files: Sequence[DataFile], directories: Sequence[Path], done: Done) -> None:
-        """Sync the current contents of the files in order, followed by the directories, without blocking the event loop.
+        """Sync the given files in order, and then the given directories, without blocking the event loop. The sync covers the data written
+        so far.
 
         ``done`` is called once, when everything is on disk or the first error occurs. It may be called before this method returns.
         """
@@ -234,7 +235,7 @@ class OpenableFile:
             except OSError as error:
                 if not lacks_descriptor(error):
                     raise
-                # Close this file so that a file descriptor is available for the caller. The file is reopened on its next use.
+                # Too many files are open, so close this file to free a descriptor for the caller. The file is reopened on its next use.
                 self.close()
         return self._storage.retry(os.open, self._path, _OPEN_FLAGS | os.O_CREAT, 0o644)
 
@@ -253,8 +254,8 @@ class OpenableFile:
 class _Sync:
     """A request to sync files and directories.
 
-    The request may have to wait for free file descriptors. If one of its paths is renamed or removed during the wait, the request is
-    updated to match.
+    The request may have to wait until file descriptors become available. If a file or directory is renamed or removed in the meantime, the
+    request is updated accordingly.
     """
 
     __slots__ = ("_done", "_earlier_error", "directories", "files")
@@ -266,8 +267,8 @@ class _Sync:
         self._earlier_error: OSError | None = None
 
     def note_earlier_error(self, error: OSError | None) -> None:
-        """Record the error, if any, from a completed part of this sync. A sync is split into parts when there are too few free file
-        descriptors.
+        """Save the error, if any, from one step of this sync. A sync runs in several steps when there are not enough file descriptors to
+        open all its files at once.
         """
         self._earlier_error = error
 
@@ -279,9 +280,9 @@ class _Sync:
 class FileStorage:
     """Storage on the real file system. Calls that fail with a transient error are retried.
 
-    :param open_files: the limit on open data files, which may be shared with other storages.
+    :param open_files: the limit on open data files, which may be shared with other storage instances.
     :param background: runs syncs in another thread. If omitted, :meth:`sync_later` syncs immediately.
-    :param wait: sleeps for a number of seconds before a retry. If omitted, calls are not retried.
+    :param wait: a function that sleeps for the given number of seconds between retries. If omitted, failed calls are not retried.
     """
 
     def __init__(
@@ -295,7 +296,8 @@ class FileStorage:
         self._background = background
         self._wait = wait
         self._budget = open_files or OpenFilesBudget()
-        # The open files in eviction order. During eviction, a recently used file is moved to the end instead of being closed.
+        # The open files, in the order in which they are closed to free descriptors. A recently used file gets a second chance: it is moved
+        # to the end instead of being closed.
         self._open_files: deque[OpenableFile] = deque()
         # _syncing_count is the number of file descriptors held by running syncs. _to_sync queues the syncs that are waiting for a free
         # descriptor.
@@ -360,7 +362,9 @@ class FileStorage:
             self.replace(path, content, sync=False)
 
     def _create_small(self, path: Path, content: bytes) -> bool:
-        """Write a new file directly to its final path to avoid a rename. Return False if the file already exists or is too large."""
+        """Write a new file directly, instead of writing a temporary file and renaming it. Return False if the file already exists or the
+        content is too large.
+        """
         if len(content) > PAGE_BYTES:
             return False
         try:
@@ -397,8 +401,8 @@ class FileStorage:
             return
 
         def synced(error: OSError | None) -> None:
-            # Rename the file on the event loop rather than in the worker thread, because the worker may still be running after the node has
-            # been killed and restarted, and must not replace the file at that point.
+            # Rename the file on the event loop rather than in the worker thread. The worker may still be running after the node has been
+            # killed and restarted, so it could overwrite the restarted node's file.
             if error is None:
                 try:
                     self.retry(os.replace, _temporary(path), path)

@@ -66,7 +66,7 @@ class OffsetsFile:
         return offsets
 
     def highest(self, tp: TopicPartition) -> int:
-        """Return the highest offset for a partition across the checkpoint file on disk and any pending writes."""
+        """Return a partition's highest checkpointed offset, considering both the file on disk and any pending writes."""
         return max(offsets.get(tp, 0) for offsets in (self._current, self._writing or {}, self._next or {}))
 
     def write(self, offsets: Mapping[TopicPartition, int], then: Callable[[], None] | None = None) -> None:
@@ -115,7 +115,7 @@ class OffsetsFile:
 
 
 def _no_op() -> None:
-    """No-op callback for callers that do not wait."""
+    """A no-op callback, used when the caller does not need to know when the write completes."""
 
 
 def read_leader_epochs(storage: Storage, path: Path) -> list[tuple[int, int]]:

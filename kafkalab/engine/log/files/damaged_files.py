@@ -1,4 +1,4 @@
-"""Saves the bytes that recovery removes from a log to ``.damaged`` files in the log's directory.
+"""When recovery truncates a log, this module saves the removed bytes in ``.damaged`` files in the log's directory.
 
 KafkaLab and Apache Kafka both ignore these files during loading, compaction and retention.
 """

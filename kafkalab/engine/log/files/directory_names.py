@@ -9,11 +9,11 @@ from typing import Final
 from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
 
 DELETE_SUFFIX: Final = "-delete"
-"""Marks the directory of a deleted partition. Its files are removed after ``file.delete.delay.ms`` or at the next startup."""
+"""The suffix added to a deleted partition's directory name. The files are removed after ``file.delete.delay.ms`` or at the next startup."""
 FUTURE_SUFFIX: Final = "-future"
-"""Marks a future replica, which is the copy created while a replica moves to another log directory."""
+"""The directory name suffix for a future replica, which is the copy created while a replica moves to another log directory."""
 STRAY_SUFFIX: Final = "-stray"
-"""Marks a replica whose topic is not in the cluster metadata. Its files are never removed."""
+"""The directory name suffix for a replica whose topic is not in the cluster metadata. Its files are never removed."""
 
 NAME_LENGTH_MAX: Final = 255
 """The maximum file name length on common file systems."""
@@ -52,7 +52,9 @@ def is_deleted_name(name: str) -> bool:
 
 
 def future_name(tp: TopicPartition, topic_id: uuid.UUID | None, seed: str) -> str:
-    """Generate a directory name for a future replica. The unique part is derived from the seed, so that simulations are reproducible."""
+    """Generate a directory name for a future replica. The unique id in the name is derived from ``seed``, so that simulations are
+    reproducible.
+    """
     return f"{tp}.{_unique_id(topic_id, seed)}{FUTURE_SUFFIX}"
 
 

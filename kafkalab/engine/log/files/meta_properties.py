@@ -18,7 +18,9 @@ _ID_KEYS: Final = {ZOOKEEPER_VERSION: "broker.id", KRAFT_VERSION: "node.id"}
 
 
 def log_directories(folder: Path, count: int) -> tuple[Path, ...]:
-    """A node's log directories: the node directory itself, or ``count`` subdirectories."""
+    """Return a node's log directories. If ``count`` is 1, the node's own directory is used. Otherwise each log directory is a numbered
+    subdirectory.
+    """
     if count == 1:
         return (folder,)
     return tuple(folder / f"dir-{number}" for number in range(1, count + 1))

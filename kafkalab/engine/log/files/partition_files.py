@@ -1,4 +1,4 @@
-"""Distinguishes partition files from unrelated files that a user keeps in a log or partition directory."""
+"""Distinguishes Kafka's files from unrelated files that a user has placed in a log directory or partition directory."""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ PARTITION_METADATA_FILE: Final = "partition.metadata"
 
 
 def read_topic_id(storage: Storage, path: Path) -> uuid.UUID | None:
-    """The topic id; None if the file is missing.
+    """Return the topic id, or None if the file is missing.
 
     :raises StorageError: when the file is corrupt.
     """

@@ -48,7 +48,7 @@ class AppendGate:
         return len(self._logs)
 
     def shut(self, log: Log) -> None:
-        """Block appends to a log. Calls nest: each must be matched by a call to :meth:`open`."""
+        """Block appends to a log. Calls can be nested, and each call must be matched by a call to :meth:`open`."""
         self._logs.setdefault(log, _BlockedLog()).reasons += 1
 
     def open(self, log: Log) -> None:

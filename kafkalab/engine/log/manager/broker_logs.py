@@ -28,5 +28,7 @@ class BrokerLogs:
         yield from self.futures.values()
 
     def with_checkpoints(self, directory: Path) -> list[Log | ClosedLog]:
-        """Return the logs to include in a log directory's checkpoints. Offline logs are included so that they can be reopened."""
+        """Return the logs to include in a log directory's checkpoint files. This includes offline logs, because their checkpointed offsets
+        are needed to reopen them.
+        """
         return [log for log in (*self.replicas.values(), *self.offline) if log.log_dir == directory]

@@ -35,8 +35,7 @@ class LogsClosing:
 
     def _close_next(self) -> None:
         if self._is_beginning:
-            # This method was re-entered, because the storage ran a callback synchronously. The loop in the outer call closes the remaining
-            # logs.
+            # The storage layer invoked a callback synchronously, so this is a reentrant call. The outer call will close the remaining logs.
             return
         self._is_beginning = True
         while self._waiting and self._closing_count < CLOSING_MAX:

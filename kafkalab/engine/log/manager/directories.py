@@ -41,7 +41,7 @@ class LogDirectories:
 
     @property
     def live_ids(self) -> list[uuid.UUID]:
-        """The ids of the online directories, skipping directories whose id is unknown."""
+        """The ids of the online directories. Directories with an unknown id are omitted."""
         return [self._ids[path] for path in self.live if path in self._ids]
 
     @property
@@ -54,7 +54,9 @@ class LogDirectories:
         return self._ids.get(path)
 
     def named(self, texts: Iterable[str]) -> list[Path]:
-        """Resolve a list in ``cordoned.log.dirs`` format: directory paths, or ``*`` for all directories."""
+        """Return the directories listed in a ``cordoned.log.dirs`` value, which contains either directory paths or ``*`` for all
+        directories.
+        """
         names = set(texts)
         absolute = {str(Path(text).absolute()) for text in names}
         return [path for path in self._paths if "*" in names or str(path.absolute()) in absolute]
@@ -93,8 +95,8 @@ class LogDirectories:
         live = self.live
         if not live:
             raise StorageError("All log directories are offline")
-        # Fall back to a cordoned directory, because the controller may assign a replica to this broker before it learns that all
-        # directories are cordoned.
+        # All online directories are cordoned, so use one of them anyway. The controller may have assigned the replica to this broker before
+        # it learned that the directories were cordoned.
         candidates = [path for path in live if path not in self.cordoned] or live[:1]
         counts = Counter(log_dirs)
         return min(candidates, key=counts.__getitem__)

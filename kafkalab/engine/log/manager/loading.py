@@ -79,7 +79,7 @@ class LogLoader:
         """Open all logs.
 
         :param begin: creates a progress reporter for a given number of logs.
-        :param turn: a context manager that serializes log loading across brokers. It is not used after an unclean shutdown, because
+        :param turn: a context manager that lets only one broker load its logs at a time. It is not used after an unclean shutdown, because
             recovery can take minutes and should not delay other brokers.
         :raises DuplicateReplica: if two directories contain the same partition.
         :raises StorageError: if no log directory is usable.
@@ -171,7 +171,8 @@ class LogLoader:
         )
         # Remove the clean shutdown marker now, so that a later crash or power failure is not mistaken for a clean shutdown.
         self._storage.remove(marker)
-        # Make the removal durable. The same sync covers the directory entries of any logs that were created just before a crash.
+        # Sync the directory so that the removed marker cannot reappear after a power failure. This also persists the directory entries of
+        # any logs that were created just before a crash.
         self._storage.sync_dir(directory)
         return checkpoints
 

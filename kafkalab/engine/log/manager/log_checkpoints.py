@@ -106,7 +106,7 @@ class LogCheckpoints:
         self._file(directory, RECOVERY_POINT_FILE).write(recovery_points, then)
 
     def write_first_dirty_offsets(self, directory: Path, then: Callable[[], None] | None = None) -> None:
-        """Checkpoint the first dirty offsets of a directory's logs."""
+        """Checkpoint the first dirty offset of each log in a log directory."""
         logs = self._logs.with_checkpoints(directory)
         offsets = {log.topic_partition: log.first_dirty_offset for log in logs if log.first_dirty_offset is not None}
         self._file(directory, CLEANER_OFFSET_FILE).write(offsets, then)
@@ -129,8 +129,8 @@ class LogCheckpoints:
             self._file(directory, HIGH_WATERMARK_FILE).write(own)
 
     def correct(self, log: Log) -> None:
-        """Rewrite any checkpoint whose offset for this log is too high. This can happen after a truncation, or when a new log reuses a
-        deleted log's name.
+        """Rewrite any checkpoint file that contains an offset that is too high for this log. This can happen after a truncation, or when a
+        new log reuses a deleted log's name.
         """
         if self._file(log.log_dir, RECOVERY_POINT_FILE).highest(log.topic_partition) > log.recovery_point:
             self._gate.shut(log)

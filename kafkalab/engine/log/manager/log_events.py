@@ -27,7 +27,9 @@ class LogEvents:
         return {"at_ms": self._clock.wall_ms(), "node_id": self._node_id, "topic": tp.topic, "partition": tp.partition}
 
     def recovered(self, log: Log, missing_offsets: int = 0) -> None:
-        """Report that a log was recovered after an unclean shutdown, or that it ends before its recovery point."""
+        """Emit an event for a log that was recovered after an unclean shutdown, or whose end offset is below its checkpointed recovery
+        point.
+        """
         about = self._common_fields(log.topic_partition)
         kept = tuple(map(str, log.recovery_kept_files))
         self._sink.emit(

@@ -64,14 +64,14 @@ class LogFailures:
         self._failing: set[Log] = set()
 
     def is_of_directory(self, error: StorageError, directory: Path) -> bool:
-        """Whether a failure to open a log affects its whole log directory, rather than just the log's own files."""
+        """Whether an error raised while opening a log affects the whole log directory, rather than just that log."""
         return isinstance(error.__cause__, OSError) and self._is_disk_failure(error.__cause__, directory)
 
     def _is_disk_failure(self, error: OSError, directory: Path) -> bool:
         return is_of_disk(error, partial(self._storage.list_dir, directory))
 
     def log_failed(self, log: Log, error: OSError | StorageError) -> None:
-        """Take a log offline after an I/O error, or its whole log directory if the disk has failed."""
+        """Take a log offline after an I/O error. If the disk has failed, take the whole log directory offline."""
         tp = log.topic_partition
         if isinstance(error, StorageError):
             if not isinstance(error.__cause__, OSError):

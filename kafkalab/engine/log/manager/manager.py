@@ -47,8 +47,8 @@ CHECKPOINT_INTERVAL_MS: Final = 60_000
 RETENTION_CHECK_INTERVAL_MS: Final = 300_000
 PRODUCERS_CHECK_INTERVAL_MS: Final = 600_000
 INITIAL_DELAY_MS: Final = 30_000
-"""The delay after startup before the first checkpoint and the first retention check. A task whose configured interval is shorter than this
-delay uses that interval as its initial delay.
+"""The delay between startup and the first checkpoint or retention check. If a task's configured interval is shorter, that interval is used
+instead.
 """
 
 _NO_IDS: Final[Mapping[Path, uuid.UUID]] = MappingProxyType({})
@@ -84,7 +84,7 @@ class LogManager:
         self.producer_id_expiration_ms = PRODUCER_ID_EXPIRATION_MS
         self._retention_check_interval_ms: float = RETENTION_CHECK_INTERVAL_MS
         self.on_segments_changed: Callable[[TopicPartition], None] | None = None
-        """Called when retention or compaction changed the segments of a log."""
+        """Called after retention or compaction changes a log's segments."""
         self._clock = clock
         self._storage = storage
         self._sink = sink
@@ -100,8 +100,8 @@ class LogManager:
         self.log_failed = self._failures.log_failed
         self.fail_directory = self._failures.fail_directory
         self._checkpoints = LogCheckpoints(storage, self.directories, self._logs, self.append_gate, self.fail_directory)
-        # Share one Path object per log directory, because distinct Path objects are slow to compare. The paths are compared on every leader
-        # change, to count the logs in each directory.
+        # Use a single Path object for each log directory, because comparing separate Path objects is slow. This matters because every
+        # leader change counts the logs in each directory by comparing their paths.
         self._interned_paths = {directory: directory for directory in dirs}
         self._timers: dict[str, Timer] = {}
 
@@ -127,7 +127,7 @@ class LogManager:
     def load(self, turn: Callable[[], AbstractContextManager[object]] = nullcontext) -> None:
         """Open the logs of all partitions on disk.
 
-        :param turn: a context manager that serializes log loading across brokers. It is not used if the logs need recovery.
+        :param turn: a context manager that lets only one broker load its logs at a time. It is not used if the logs need recovery.
         :raises StorageError: if the broker cannot start. The message identifies the offending file.
         """
 
@@ -157,7 +157,8 @@ class LogManager:
         """Start the periodic tasks: checkpoints, retention, compaction and producer expiration.
 
         :param high_watermark: returns a partition's high watermark, or None if it is unknown.
-        :param activity: returns a counter that changes while clients are being served. The cleaner uses it to slow down under load.
+        :param activity: returns a counter that keeps changing while the broker is serving clients. The log cleaner uses it to throttle
+            itself under load.
         """
         self.producer_id_expiration_ms = producer_id_expiration_ms
         self._retention_check_interval_ms = retention_check_interval_ms
@@ -215,10 +216,10 @@ class LogManager:
     ) -> Log:
         """Return a partition's log, creating it if necessary.
 
-        A new log is placed in the directory requested through AlterReplicaLogDirs, if any. Otherwise it is placed in ``directory_id``,
-        falling back to the directory with the fewest logs.
+        A new log is placed in the directory requested through AlterReplicaLogDirs, if any. The second choice is the directory identified by
+        ``directory_id``, and the last resort is the directory with the fewest logs.
 
-        :raises StorageError: if the files belong to another topic or cannot be created.
+        :raises StorageError: if the partition's existing files belong to another topic, or if new files cannot be created.
         """
         log = self._logs.replicas.get(tp)
         if log is not None:
@@ -346,7 +347,9 @@ class LogManager:
         return self._logs.futures.values()
 
     def space(self, directory: Path) -> tuple[int, int]:
-        """The total and usable bytes of a directory's disk, or -1 if the OS does not report them."""
+        """Return the total and usable space, in bytes, on the disk that contains a directory. The values are -1 if the OS does not report
+        them.
+        """
         try:
             return self._storage.space(directory)
         except OSError:
@@ -395,7 +398,7 @@ class LogManager:
         self._logs.replicas[tp] = new
         new.config = old.config
         if old.first_dirty_offset is not None:
-            # Compaction was paused during the copy, so the old log's first dirty offset is also valid for the new log.
+            # Compaction was paused while the replica was being copied, so the new log can reuse the old log's first dirty offset.
             new.first_dirty_offset = min(old.first_dirty_offset, new.log_end_offset)
         self._checkpoints.correct(new)
         # Until the old log is renamed, two directories contain the partition. If the broker crashes at this point, the next startup fails
@@ -423,7 +426,9 @@ class LogManager:
         return removed
 
     def check_interval_ms(self, log: Log) -> int:
-        """Return the interval between compaction checks for a compacted log, or between retention checks for any other log."""
+        """Return how often a log is checked for cleanup. Compacted logs use the compaction check interval, and other logs use the retention
+        check interval.
+        """
         return self.cleaner.config.backoff_ms if log.config.compacted else int(self._retention_check_interval_ms)
 
     def delete_old(self, log: Log, high_watermark: int | None) -> int:

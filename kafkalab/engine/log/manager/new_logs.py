@@ -2,8 +2,8 @@
 sync completes.
 
 A broker that is assigned a thousand replicas has thousands of files and directory entries to sync. Worker threads sync a few logs at a
-time, giving priority to logs with pending appends. A single sync of the parent log directory makes the directory entries of many new logs
-durable.
+time, giving priority to logs with pending appends. Syncing the parent log directory once is enough to persist the directory entries for
+many new logs.
 """
 
 from __future__ import annotations
@@ -32,8 +32,8 @@ class NewLogs:
         self._unsynced: dict[Log, None] = {}
         self._syncing_count = 0
         self._is_syncing_some = False
-        # The logs that need another directory sync, keyed by log directory. They were created or renamed after the directory's current sync
-        # had started.
+        # Logs that were created or renamed while their log directory was being synced, keyed by log directory. The sync in progress does
+        # not cover them, so another one is needed.
         self._awaiting_dir_sync: dict[Path, list[Log]] = {}
 
     def add(self, log: Log) -> None:
@@ -45,8 +45,7 @@ class NewLogs:
 
     def _start_syncs(self) -> None:
         if self._is_syncing_some:
-            # This method was re-entered, because the storage ran a callback synchronously. The loop in the outer call syncs the remaining
-            # logs.
+            # The storage layer invoked a callback synchronously, so this is a reentrant call. The outer call will sync the remaining logs.
             return
         self._is_syncing_some = True
         while self._unsynced and self._syncing_count < SYNCING_MAX:
@@ -62,8 +61,8 @@ class NewLogs:
         self._start_syncs()
 
     def sync_name(self, log: Log) -> None:
-        """Sync the directory entry of a new or renamed log. One sync of the parent log directory makes all previously created entries
-        durable.
+        """Sync the parent directory of a new or renamed log, so that the log's directory entry is durable. One sync covers all logs that
+        were created or renamed before it started.
         """
         if log.log_dir in self._awaiting_dir_sync:
             self._awaiting_dir_sync[log.log_dir].append(log)

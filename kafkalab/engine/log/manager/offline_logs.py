@@ -1,6 +1,6 @@
 """Tracks logs that are offline because their files are unusable, even though their log directory is still online.
 
-The checkpoint files keep the entries for these logs, so that the logs can be reopened later, even after a restart.
+Offline logs keep their entries in the checkpoint files, so that they can be reopened later, even after a restart.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ class OfflineLogs:
         return self._logs.get(tp)
 
     def add(self, log: ClosedLog) -> None:
-        """Add a log that could not be opened. If it was already offline, its earlier state is kept."""
+        """Mark a log as offline because it could not be opened. If it is already offline, the existing entry is kept."""
         self._logs.setdefault(log.topic_partition, log)
 
     def assign_topic_id(self, tp: TopicPartition, topic_id: uuid.UUID | None) -> None:
@@ -75,11 +75,11 @@ class OfflineLogs:
         )
 
     def forget(self, tp: TopicPartition) -> None:
-        """Remove the entry for a log that has been reopened."""
+        """Remove a log from the offline logs after it has been reopened."""
         self._logs.pop(tp, None)
 
     def forget_directory(self, directory: Path) -> None:
-        """Remove the entries for a failed log directory."""
+        """Stop tracking the offline logs in a log directory that has failed."""
         self._logs = {tp: log for tp, log in self._logs.items() if log.log_dir != directory}
 
     def delete(self, tp: TopicPartition) -> None:

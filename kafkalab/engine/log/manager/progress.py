@@ -49,7 +49,7 @@ class LogProgress:
         self._report()
 
     def advance(self) -> None:
-        """Count one more log as done."""
+        """Record that another log has been opened or closed."""
         self._done += 1
         now_ms = self._clock.now_ms()
         if now_ms - self._reported_at_ms >= LOGS_INTERVAL_MS:

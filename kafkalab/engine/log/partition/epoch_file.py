@@ -1,8 +1,8 @@
 """Persists a log's leader epochs in ``leader-epoch-checkpoint``.
 
-Writes are slightly delayed. Otherwise a broker that becomes the leader of a thousand partitions would write a thousand files while clients
-wait. The delay is safe, because recovery rebuilds the epochs from the batches after a crash. The file is also written whenever the log is
-flushed, so that the epochs of flushed records survive a power failure.
+The file is written after a short delay. Otherwise a broker that becomes the leader for a thousand partitions would write a thousand files
+while clients wait. The delay is safe, because recovery rebuilds the epochs from the batches after a crash. The file is also written
+whenever the log is flushed, so that the epochs of flushed records survive a power failure.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ EPOCHS_SPREAD_MS: Final = 1_000
 class LeaderEpochFile:
     """The leader epoch checkpoint of one log.
 
-    :param unsynced: whether the existing file may not have been synced yet.
+    :param unsynced: whether the existing file might contain data that has not been synced to disk.
     """
 
     __slots__ = ("_directory", "_epochs", "_storage", "_timer", "is_unsynced", "revision")
@@ -37,7 +37,7 @@ class LeaderEpochFile:
         self.is_unsynced = unsynced
         """Whether the last write is still unsynced and could be lost in a power failure."""
         self.revision = 0
-        """Incremented whenever the entries or the file change."""
+        """A counter that is incremented on every change to the leader epochs or their checkpoint file."""
         self._timer = SpreadTimer(clock, delay_ms=EPOCHS_DELAY_MS, spread_ms=EPOCHS_SPREAD_MS)
 
     def write_soon(self, write: Callable[[], None]) -> None:
@@ -62,7 +62,7 @@ class LeaderEpochFile:
         self.revision += 1
 
     def written(self) -> DataFile:
-        """Write the current entries if necessary and return the file. The caller must sync and close it.
+        """Bring the checkpoint file up to date and return it. The caller must sync and close the file.
 
         :raises OSError: when the disk fails.
         """

@@ -73,13 +73,13 @@ class LogFlusher:
         self.recovery_point = recovery_point
         """The offset below which all records are synced to disk. It never exceeds the log end offset."""
         self.names_made = 1
-        """A counter that is incremented when files are created or replaced in the log's directory. Such files can be lost in a power
-        failure until the directory is synced.
+        """A counter that is incremented whenever a file is created or replaced in the log's directory. Until the directory is synced, such
+        files can be lost in a power failure.
         """
         self.directory_unsynced = True
-        """Whether the parent directory still has to be synced to make this partition directory durable."""
+        """Whether the parent directory still needs to be synced. Until then, the partition directory could be lost in a power failure."""
         self.truncations = 0
-        """The number of truncations. A truncation invalidates any sync that started before it."""
+        """The number of times the log has been truncated. If the log is truncated during a sync, its segments are not marked as synced."""
         self._log = log
         self._segments = segments
         self._epoch_file = epoch_file
@@ -89,7 +89,7 @@ class LogFlusher:
         self._names_synced = 0
         self._flushed_at_ms = clock.now_ms()
         self._timer = Alarm(clock)
-        # Segments being synced, each with the value of ``truncations`` when its sync started.
+        # Maps each segment that is being synced to the value of ``truncations`` at the start of the sync.
         self._syncing: dict[Segment, int] = {}
         self.is_closed = False
         """Whether the log has been closed or abandoned."""
@@ -203,7 +203,7 @@ class LogFlusher:
         self.recovery_point = min(self.recovery_point, offset)
 
     def abandon(self) -> None:
-        """Ignore the results of running syncs, because the log has been closed."""
+        """Ignore the results of any syncs that are still in progress, because the log has been closed."""
         self.is_closed = True
         self._timer.cancel()
 

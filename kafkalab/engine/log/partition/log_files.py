@@ -55,9 +55,9 @@ class LogFiles:
         self.recovered = loaded.recovered
         """Whether recovery ran when the log was opened, because the last shutdown was unclean."""
         self.recovery_truncated_bytes = loaded.truncated_bytes
-        """The size of the invalid tail that recovery removed."""
+        """The number of bytes that recovery truncated from the end of the log."""
         self.recovery_kept_files = loaded.kept_files
-        """The files that preserve the bytes removed by recovery. Empty if only a torn final batch was removed."""
+        """Backup files containing the bytes that recovery removed. Empty if recovery removed only a partially written final batch."""
         self.recovery_zeroed_bytes = loaded.zeroed_bytes
         """The size of the zero-filled region that recovery discarded from the end of the log. Set only if the region was large enough to
         hold more than one batch.
@@ -103,8 +103,8 @@ class LogFiles:
     ) -> Self:
         """Create or load the log. Unless ``clean`` indicates a clean shutdown, the log is validated starting at ``recovery_point``.
 
-        :param compacted_to: the offset that compaction has reached, or None if unknown. Segments that start at or after this offset have
-            never been compacted.
+        :param compacted_to: the offset up to which the log has been compacted, or None if unknown. Segments that start at or after this
+            offset have never been compacted.
         :raises StorageError: if the directory belongs to another topic, or cannot be read or written.
         :raises UnreadableLog: if the log contains records in an unsupported message format, or invalid batches that recovery does not
             remove.
@@ -124,8 +124,8 @@ class LogFiles:
                 compacted_to=compacted_to,
             )
             log = cls(directory, tp, config, clock, storage, topic_id_file, loaded)
-            # After a crash, an existing topic id file may still be unsynced. If the log has records, however, the file was synced before
-            # the first append.
+            # After a crash, the topic id file may exist without having been synced. This is possible only if the log is empty, because the
+            # file is always synced before the first append.
             topic_id_file.is_unsynced = log.topic_id is not None and not (topic_id_file.was_there and (clean or log.size_bytes))
             return log
         except OSError as error:
@@ -215,7 +215,7 @@ class LogFiles:
         self._topic_id_file.assign_topic_id(topic_id)
 
     def sync_topic_id(self) -> None:
-        """Sync the topic id now.
+        """Sync the topic id file to disk, blocking until the sync completes.
 
         :raises ApiError: KAFKA_STORAGE_ERROR when the disk fails.
         """
@@ -317,7 +317,7 @@ class LogFiles:
 
     @contextlib.contextmanager
     def _disk_errors(self, doing: str) -> Iterator[None]:
-        """Report an OSError and raise it as KAFKA_STORAGE_ERROR."""
+        """Catch and report any OSError, then re-raise it as KAFKA_STORAGE_ERROR."""
         try:
             yield
         except OSError as error:

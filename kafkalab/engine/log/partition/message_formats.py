@@ -64,8 +64,8 @@ def check_entry_format(segment: Segment, position: int, file_size: int) -> None:
     if 0 <= magic < MAGIC and zlib.crc32(segment.file.read(position + _MAGIC_POSITION, size - _MAGIC_POSITION)) == checksum:
         raise UnreadableLog(_OLD_FORMAT.format(path=segment.path(LOG_SUFFIX), magic=magic, position=position))
     if magic > MAGIC and position + size + _PREFIX.size <= file_size:
-        # An unknown magic byte means either a newer format or corruption, and the checksum of an unknown format cannot be verified. Assume
-        # a newer format only if the next entry has the same magic byte.
+        # An unknown magic byte means either a newer format or corruption. The checksum cannot tell these apart, because it cannot be
+        # verified for an unknown format. Assume a newer format only if the next entry has the same magic byte.
         next_offset, _, _, next_magic = _PREFIX.unpack(segment.file.read(position + size, _PREFIX.size))
         if next_magic == magic and segment.base_offset <= offset < next_offset <= segment.base_offset + RELATIVE_OFFSET_MAX:
             raise UnreadableLog(_UNKNOWN_FORMAT.format(path=segment.path(LOG_SUFFIX), magic=magic, position=position))

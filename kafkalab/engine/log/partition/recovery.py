@@ -82,9 +82,9 @@ class LoadedLog:
         self.recovered_from = NOT_RECOVERED
         """The base offset of the first recovered segment."""
         self.truncated_bytes = 0
-        """The size of the invalid tail that recovery removed."""
+        """The number of bytes that recovery truncated from the end of the log."""
         self.kept_files: list[Path] = []
-        """The files that preserve the bytes removed by recovery. Empty if only a torn final batch was removed."""
+        """Backup files containing the bytes that recovery removed. Empty if recovery removed only a partially written final batch."""
         self.zeroed_bytes = 0
         """The size of the zero-filled region that recovery discarded from the end of the log. Set only if the region was large enough to
         hold more than one batch.
@@ -106,13 +106,14 @@ def load_log(
 ) -> LoadedLog:
     """Load a partition's directory. Unless ``clean`` indicates a clean shutdown, the log is validated starting at the recovery point.
 
-    :param compacted_to: the offset that compaction has reached, or None if unknown. Segments that start at or after this offset have never
-        been compacted.
+    :param compacted_to: the offset up to which the log has been compacted, or None if unknown. Segments that start at or after this offset
+        have never been compacted.
     :raises OSError: if the disk fails.
     :raises UnreadableLog: if recovery finds records in an unsupported message format.
     """
     if not clean and compacted_to is not None and any(name.endswith(_COMPACTION_SUFFIXES) for name in storage.list_dir(directory)):
-        # Treat the compacted offset as unknown, because an interrupted compaction may have progressed past the checkpointed offset.
+        # A compaction was interrupted and may have progressed past the checkpointed offset, so it is not known how much of the log has been
+        # compacted.
         compacted_to = None
     loaded = LoadedLog(storage, directory)
     segments = loaded.segments
@@ -234,15 +235,17 @@ def _end_offset_if_intact(segment: Segment) -> int | None:
 
 
 def _first_corrupt(segments: list[Segment], config: LogConfig) -> int | None:
-    """Rebuild the missing indexes of inactive segments. Return the list position of the first segment with a corrupt batch."""
+    """Rebuild any missing indexes for the inactive segments. If a segment contains a corrupt batch, stop and return its position in the
+    segment list.
+    """
     for number, segment in enumerate(segments):
         if not segment.load_indexes():
             size = segment.size
             try:
                 segment.rebuild_indexes(config.index_interval_bytes)
             except ApiError:
-                # Restore the segment size. The failed index rebuild set the size to the position of the corrupt batch, which would hide
-                # that batch from recovery.
+                # The index rebuild stopped at the corrupt batch and left the segment size at that position. Restore the original size, or
+                # recovery would not see the corrupt batch.
                 segment.size = size
                 return number
             check_entry_format(segment, segment.size, size)
@@ -277,8 +280,8 @@ def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point
                 loaded.kept_files.append(keep_tail(loaded.storage, segment.path(LOG_SUFFIX), segment.size))
             elif size - segment.size >= 2 * HEADER_BYTES and is_zero_filled(segment.file, segment.size):
                 loaded.zeroed_bytes = size - segment.size
-            # Remove the later segments before truncating this one. If recovery is interrupted in between, the next recovery finds the
-            # invalid batch again.
+            # Remove the later segments before truncating this one. That way, if the broker crashes between the two steps, the next recovery
+            # still finds the invalid batch.
             _remove_from(loaded, number + 1)
             loaded.truncated_bytes += size - segment.size
             segment.file.truncate(segment.size)
@@ -291,8 +294,8 @@ def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point
 def _may_leave_gap(before: Segment, after: Segment, compacted_to: int | None) -> bool:
     """Whether the offset gap between two segments could be the result of compaction.
 
-    A gap can also come from compaction on the leader. If that compaction removed a very large offset range, the next offset no longer fits
-    in the index of the follower's active segment. The follower then starts a new segment at that offset.
+    Compaction on the leader can also leave a gap in a follower's log. If the leader removed a very large range of offsets, the next offset
+    is too far from the base offset to be stored in the active segment's index. The follower then starts a new segment at that offset.
     """
     return compacted_to is None or before.base_offset < compacted_to or after.base_offset - before.base_offset > RELATIVE_OFFSET_MAX
 
@@ -316,14 +319,13 @@ def _recover_segment(segment: Segment, epochs: LeaderEpochs, config: LogConfig, 
     try:
         for _, header, data in segment.batches(data_from=recovery_point):
             if not started:
-                # Reset the segment only after iteration has started, because the iterator needs the original segment size for its first
-                # step.
+                # The iterator reads the segment size when iteration starts, so the segment must not be reset before this point.
                 segment.start_over()
                 started = True
             if header.base_offset < expected or header.magic != MAGIC:
                 break
-            # Batches below the recovery point were synced and need no validation. The exception is a negative offset delta, which indicates
-            # a corrupt header.
+            # Batches below the recovery point were synced, so skip validation unless a negative offset delta shows that the header is
+            # corrupt.
             if header.last_offset >= recovery_point or header.last_offset_delta < 0:
                 validate(data, 0, header)
             if header.producer_id > NO_PRODUCER_ID:

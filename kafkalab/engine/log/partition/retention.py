@@ -25,8 +25,8 @@ class Cause(StrEnum):
 
 
 class Expired(NamedTuple):
-    """The number of consecutive segments to delete for one reason, such as ``retention.ms``. The count excludes older segments that are
-    already being deleted for another reason.
+    """A reason for deleting segments, such as ``retention.ms``, and the number of consecutive segments that it applies to. The count
+    excludes older segments that are already being deleted for another reason.
     """
 
     segments: int

@@ -5,9 +5,9 @@ are renamed to ``.deleted``, and finally the ``.swap`` suffix is removed. At the
 
 - ``.cleaned`` files may be incomplete and are removed. The ``.swap`` files of that segment and all later segments are also removed, since
   the segments that they would replace still exist.
-- Any other ``.log.swap`` file is complete. The swap cannot be rolled back, because some of the original segments may already be deleted. It
-  is completed by replacing the remaining original segments.
-- A ``.swap`` index without a log file belongs to a segment that already has its final name.
+- Any other ``.log.swap`` file was fully written. The swap cannot be rolled back, because some of the original segments may already have
+  been deleted. Instead, the compacted segment replaces the remaining original segments.
+- A ``.swap`` index with no matching ``.log.swap`` file belongs to a segment whose log file has already been given its final name.
 """
 
 from __future__ import annotations
@@ -90,7 +90,8 @@ def _is_replaced(name: str, start: int, end: int) -> bool:
 def _range_of(storage: Storage, directory: Path, name: str) -> tuple[int, int]:
     start = int(name[:OFFSET_DIGITS])
     segment = Segment(storage, directory, start, size=storage.size(directory / name), created_ms=0, suffix=SWAP_SUFFIX)
-    # Cover at least one offset, so that even an empty compacted segment replaces the original segment with the same base offset.
+    # The range must include at least one offset, so that even an empty compacted segment replaces the original segment with the same base
+    # offset.
     end = start + 1
     valid_bytes = 0
     with closing(segment), suppress(ApiError):

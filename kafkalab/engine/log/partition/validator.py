@@ -113,7 +113,7 @@ def check_client_batch(data: bytes, config: LogConfig, *, zstd_allowed: bool) ->
 def prepare_client_batch(data: bytes, header: BatchHeader, config: LogConfig, now_ms: int, where: object = "") -> tuple[bytes, BatchHeader]:
     """Validate the records and return the batch to append. If necessary, the batch is recompressed or stamped with the log append time.
 
-    :param where: the partition, for error messages.
+    :param where: identifies the partition in error messages.
     :raises ApiError: with the error to return to the client.
     """
     log_append_time = config.log_append_time

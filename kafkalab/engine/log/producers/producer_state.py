@@ -1,7 +1,7 @@
 """Tracks a log's idempotent and transactional producers to detect duplicate batches and sequence gaps.
 
-As in Kafka, each producer's last five batches are kept in memory, and the newest is stored in snapshots. The state can always be rebuilt
-from an older snapshot and the batches after it.
+As in Kafka, metadata for each producer's last five batches is kept in memory, but snapshots store only the newest batch. The state can
+always be rebuilt from an older snapshot by replaying the batches that follow it.
 """
 
 from __future__ import annotations
@@ -51,8 +51,8 @@ class ProducerState:
         self._open: dict[int, int] = {}
         # The (first offset, last offset) of each completed transaction whose marker is still above the high watermark.
         self._ended: list[tuple[int, int]] = []
-        # Tracks, by producer id, whether the coordinator has confirmed that this partition is in the producer's transaction. Used only on
-        # the leader.
+        # For each producer id, tracks whether the transaction coordinator has confirmed that this partition is part of the producer's
+        # transaction. Used only on the leader.
         self._verifications: dict[int, Verification] = {}
 
     def last_stable_offset(self, high_watermark: int) -> int:
@@ -69,7 +69,9 @@ class ProducerState:
 
     @property
     def oldest_open_producer(self) -> int:
-        """The producer id of the oldest open transaction, which holds back the last stable offset; -1 if there is none."""
+        """The id of the producer with the oldest open transaction, or -1 if there is none. That transaction keeps the last stable offset
+        from advancing.
+        """
         return next(iter(self._open.values()), -1)
 
     def open_transactions(self) -> Iterator[tuple[int, int, int]]:
@@ -159,8 +161,8 @@ class ProducerState:
         """Start verifying that this partition belongs to the producer's transaction. The transaction coordinator must confirm this before
         the first batch is appended.
 
-        Return an object that tracks the verification. All requests that arrive before the first append share that object. Return None if
-        the transaction already has batches in this log.
+        Return an object that tracks the verification and is shared by all requests that arrive before the first append. Return None if the
+        transaction has already written to this log.
         """
         entry = self.entries.get(producer_id)
         if entry is not None and epoch == entry.epoch and entry.transaction_first_offset >= 0:
@@ -184,8 +186,9 @@ class ProducerState:
         entry.last_timestamp = header.max_timestamp
         if header.attributes & CONTROL_BIT:
             verification = self._verifications.get(header.producer_id)
-            # Drop the pending verification, unless it uses transaction version 2 and has the same producer epoch as the marker. In that
-            # case it belongs to the producer's next transaction, which started before this marker was written.
+            # A marker normally cancels the producer's pending verification. With transaction version 2, however, a verification with the
+            # same producer epoch as the marker must be kept. It belongs to the producer's next transaction, which started before the marker
+            # was written.
             if verification is not None and not (verification.adds_partition and verification.epoch == header.producer_epoch):
                 del self._verifications[header.producer_id]
             # A commit or abort marker ends the transaction.
@@ -294,8 +297,8 @@ class ProducerState:
             entry.coordinator_epoch = coordinator_epoch
             entry.transaction_first_offset = transaction_first_offset
             entry.last_timestamp = timestamp
-            # Use the offset to tell whether the producer has a last batch. The sequence number would not work, because transactional offset
-            # commits are written without one.
+            # Check the offset, not the sequence number, to find out whether the snapshot includes a batch for this producer. Transactional
+            # offset commits have no sequence number.
             if last_offset >= 0:
                 first_sequence = (last_sequence - delta) & SEQUENCE_MAX
                 entry.batches.append(BatchMetadata(first_sequence, last_sequence, last_offset - delta, last_offset, timestamp))

@@ -27,8 +27,8 @@ class Verification:
     def __init__(self, epoch: int, first_sequence: int, *, adds_partition: bool, started_ms: int) -> None:
         self.epoch = epoch
         self.first_sequence = first_sequence
-        """The lowest sequence number that the producer has sent. It is tracked so that a later batch cannot be appended first while the
-        batch with this number is being retried.
+        """The lowest sequence number that the producer has sent. While the batch with this number is being retried, later batches must not
+        be appended ahead of it.
         """
         self.adds_partition = adds_partition
         """Whether the coordinator adds the partition to the transaction implicitly, as it does in transaction version 2."""
@@ -36,8 +36,8 @@ class Verification:
         self.started_ms = started_ms
 
     def requested_again(self, epoch: int, first_sequence: int) -> None:
-        """Update this transaction verification for another batch from the same producer. Called only before the transaction's first batch
-        is appended.
+        """Update the producer epoch and lowest sequence number when the producer sends another batch. Called only until the transaction's
+        first batch has been appended.
         """
         if epoch > self.epoch:
             self.epoch, self.first_sequence = epoch, first_sequence
@@ -59,7 +59,7 @@ def check_verified(verification: Verification | None, where: object) -> None:
 def check_first_sequence(verification: Verification, header: BatchHeader, where: object, *, is_new: bool) -> None:
     """Check the sequence number of a transaction's first batch.
 
-    :param is_new: whether this is the log's first batch with this producer epoch.
+    :param is_new: whether this is the first batch that the producer has written to this log in its current epoch.
     :raises ApiError: OUT_OF_ORDER_SEQUENCE_NUMBER if an earlier batch is missing.
     """
     sequence = header.base_sequence

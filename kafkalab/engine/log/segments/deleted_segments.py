@@ -1,4 +1,4 @@
-"""Delayed removal of deleted segments.
+"""Removes the files for deleted segments after a delay.
 
 Files are renamed to ``.deleted`` and removed after ``file.delete.delay.ms``, so that in-progress reads can finish. Leftover files are
 removed at the next startup.
@@ -44,7 +44,7 @@ class DeletedSegments:
         try:
             segment.remove_files()
         except OSError as error:
-            # Removal is retried at the next startup.
+            # If the files cannot be removed now, removal is retried at the next startup.
             _log.warning("could not remove %s: %s", segment.path(""), error.strerror or error)
 
     def moved(self, directory: Path) -> None:

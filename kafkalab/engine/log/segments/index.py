@@ -53,7 +53,9 @@ class OffsetIndex:
         self._positions.append(position)
 
     def lookup(self, relative_offset: int) -> int:
-        """Return the file position at which to start scanning for an offset. No batch before this position contains the offset."""
+        """Return the file position at which to start scanning for the given offset. The batch that contains the offset is at or after this
+        position.
+        """
         at = bisect_right(self._offsets, relative_offset) - 1
         return self._positions[at] if at >= 0 else 0
 
@@ -63,7 +65,7 @@ class OffsetIndex:
         return (self._offsets[at], self._positions[at]) if at >= 0 else (-1, 0)
 
     def number_of(self, relative_offset: int) -> int:
-        """The number of entries that precede the entry for an offset."""
+        """Return the number of index entries with an offset below ``relative_offset``."""
         return bisect_left(self._offsets, relative_offset)
 
     def floor_entry(self, position: int) -> tuple[int, int]:
@@ -72,7 +74,7 @@ class OffsetIndex:
         return (self._offsets[at], self._positions[at]) if at >= 0 else (-1, 0)
 
     def ceiling_offset(self, position: int) -> int | None:
-        """The last offset of the first indexed batch that starts at or after ``position``."""
+        """Find the first indexed batch that starts at or after ``position``, and return its last offset."""
         at = bisect_left(self._positions, position)
         return self._offsets[at] if at < len(self._offsets) else None
 
@@ -120,7 +122,7 @@ class OffsetIndex:
 class TimeIndex:
     """Records the largest timestamp seen up to a given offset.
 
-    An entry is added along with each offset index entry, provided that the largest timestamp has increased.
+    Whenever an entry is added to the offset index, one is also added to the time index if the largest timestamp has increased.
     """
 
     __slots__ = ("_offsets", "_timestamps")
@@ -184,7 +186,8 @@ class TimeIndex:
         if len(content) % TIME_ENTRY_BYTES:
             return None
         triples = array("i", content)
-        # Collect the high and low 32-bit halves of each timestamp in adjacent slots. The bytes are still in big-endian order at this point.
+        # Each entry consists of three 32-bit words: two for the timestamp and one for the offset. Copy the timestamp words to a separate
+        # array, still in big-endian order, so that they can be read as 64-bit integers.
         halves = array("i", bytes(len(triples) // 3 * 8))
         halves[0::2], halves[1::2], offsets = triples[0::3], triples[1::3], triples[2::3]
         timestamps = array("q", halves.tobytes())

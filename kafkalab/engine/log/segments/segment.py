@@ -27,9 +27,11 @@ RELATIVE_OFFSET_MAX: Final = 2**31 - 1
 """Index entries store relative offsets as 32-bit integers."""
 REPAIR_INTERVAL_BYTES: Final = 4096
 _SEARCH_BYTES: Final = 16 * 1024
-"""The read size for scanning between two index entries, which are 4 KiB apart by default."""
+"""The number of bytes to read at a time when scanning the log between two index entries. By default, there is an index entry every 4
+KiB.
+"""
 _SCAN_BYTES: Final = 1024 * 1024
-"""The read size for scanning a whole segment."""
+"""The number of bytes to read at a time when scanning a whole segment."""
 
 LOG_SUFFIX: Final = ".log"
 INDEX_SUFFIX: Final = ".index"
@@ -117,8 +119,8 @@ class Segment:
     def index(self) -> OffsetIndex:
         index = self._index
         if index is None:
-            # The index can be trusted, because it was valid when it was evicted from memory. If the index file is missing, searches scan
-            # from the start of the segment.
+            # Reload the index without fully validating it, because it was valid when it was evicted from memory. If the file is missing,
+            # use an empty index, so that searches scan from the start of the segment.
             index = self._index = self._load_index(is_trusted=True) or OffsetIndex()
         return index
 
@@ -130,7 +132,9 @@ class Segment:
         return index
 
     def forget_indexes(self) -> None:
-        """Drop the indexes from memory if the files are up to date. The next search loads them again."""
+        """Evict the indexes from memory, unless they have changes that have not been written to disk. They are reloaded on the next
+        search.
+        """
         if not self.indexes_dirty and self.max_timestamp >= 0:
             self._index = self._time_index = None
 
@@ -171,7 +175,7 @@ class Segment:
 
     @property
     def max_timestamp_offset(self) -> int:
-        """The last offset of the first batch that has the largest timestamp."""
+        """The last offset in the batch with the largest timestamp. If several batches have that timestamp, the first one is used."""
         return self._max_timestamp_offset if self.max_timestamp >= 0 else self.base_offset
 
     def info(self) -> SegmentInfo:
@@ -224,7 +228,7 @@ class Segment:
         transactions = self.transactions
         file = self._storage.open(str(self.path(TRANSACTION_INDEX_SUFFIX)))
         if not transactions.entries:
-            # The index has no entries, so any existing file is corrupt or stale. Discard its contents.
+            # This is the first entry in the index, so anything already in the file is corrupt or stale. Discard it.
             file.truncate(0)
         file.append(encode_entry(transaction), b"")
         file.close()
@@ -252,7 +256,7 @@ class Segment:
     # --- search and read ----------------------------------------------------------------------------
 
     def locate(self, offset: int) -> int:
-        """The position of the first batch that ends at or after ``offset``; the segment's size if there is none."""
+        """Return the position of the first batch that ends at or after ``offset``, or the segment size if there is no such batch."""
         if offset >= self._recent_from:
             at = bisect_left(self._lasts, offset)
             return self._starts[at] if at < len(self._starts) else self.size
@@ -279,7 +283,7 @@ class Segment:
         return self.index.lookup(self.time_index.lookup(timestamp))
 
     def _is_time_index_entry_valid(self, timestamp: int) -> bool:
-        """Whether the time index entry used to look up ``timestamp`` matches the batch that it points to."""
+        """Look up ``timestamp`` in the time index, and return whether the entry matches the batch that it points to."""
         older, relative = self.time_index.entry_before(timestamp)
         if relative < 0:
             return True
@@ -301,7 +305,7 @@ class Segment:
         """Read up to ``max_bytes`` of complete batches between the positions ``start`` and ``limit``.
 
         :param min_one: return the first batch even if it exceeds ``max_bytes``.
-        :param region_from: the minimum result size for which a file region is returned instead of bytes.
+        :param region_from: if the result is at least this many bytes, return it as a file region instead of reading it into memory.
         """
         if limit - start > max_bytes:
             limit = self._floor_boundary(start, start + max_bytes, min_one)
@@ -311,9 +315,9 @@ class Segment:
         return self.file.read(start, size) if size < region_from else self.file.region(start, size)
 
     def upper_bound(self, position: int) -> int | None:
-        """Return an offset that is higher than every offset in the batches that start before ``position``. The log file is not read.
+        """Return an exclusive upper bound for the offsets in all batches that start before ``position``. This does not read the log file.
 
-        Return None if the only known bound is the end of the segment.
+        Return None if no bound is known that is tighter than the end of the segment.
         """
         starts = self._starts
         if starts and position >= starts[0]:
@@ -323,7 +327,7 @@ class Segment:
         return None if relative is None else self.base_offset + relative
 
     def offset_after(self, position: int) -> int:
-        """The offset after the batch that ends at ``position``."""
+        """Return the first offset after the batch that ends at the given file position."""
         starts = self._starts
         if starts and position > starts[0]:
             return self._lasts[bisect_left(starts, position) - 1] + 1
@@ -430,8 +434,7 @@ class Segment:
         last_kept = self.base_offset - 1
         bytes_since_index = 0
         max_timestamp, max_timestamp_offset = -1, self.base_offset
-        # Recompute the largest timestamp. The time index covers everything up to the last indexed batch, and the batch headers cover the
-        # rest.
+        # Recompute the largest timestamp. Use the time index up to the last indexed batch, then scan the headers of the remaining batches.
         time_index.truncate(index.last_relative_offset + 1)
         if len(time_index):
             max_timestamp, max_timestamp_offset = time_index.last_timestamp, self.base_offset + time_index.last_relative_offset
@@ -449,7 +452,9 @@ class Segment:
             self.first_timestamp = -1
 
     def prepare_to_append(self, next_offset: int) -> None:
-        """Make a loaded segment active. ``next_offset`` is the offset of the next record."""
+        """Prepare a segment that was loaded from disk to become the active segment. ``next_offset`` is the offset for the next appended
+        record.
+        """
         index = self.index
         self._recent_from = next_offset
         max_timestamp, max_timestamp_offset = self.max_timestamp, self.max_timestamp_offset
@@ -472,7 +477,7 @@ class Segment:
             self.note_batch(header.last_offset, header.max_timestamp, header.size_bytes, index_interval_bytes)
 
     def start_over(self) -> None:
-        """Reset size and indexes, as if the file were empty. The caller then calls :meth:`note_batch` for each batch."""
+        """Reset the segment's size and indexes, as if the file were empty. The caller must then call :meth:`note_batch` for each batch."""
         self.size = 0
         self._index, self._time_index = OffsetIndex(), TimeIndex()
         self._max_timestamp, self._max_timestamp_offset = -1, self.base_offset

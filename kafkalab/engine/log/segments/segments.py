@@ -1,6 +1,6 @@
-"""The segments of one log: lookup by offset and timestamp, rolling, truncation, replacement and deletion.
+"""Manages a log's segments: lookups by offset and timestamp, rolling, truncation, replacement and deletion.
 
-Only the most recently searched inactive segments keep their indexes in memory, so memory use does not grow with the log.
+Indexes are kept in memory for only a few recently searched inactive segments, so memory usage does not grow with the size of the log.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ class LogSegments(list[Segment]):
     # --- search ---------------------------------------------------------------------------------------
 
     def number_of(self, offset: int) -> int:
-        """The list index of the segment that contains an offset."""
+        """Return the position in the segment list of the segment that contains the given offset."""
         return max(0, bisect_right(self, offset, key=base_offset) - 1)
 
     def use_indexes(self, segment: Segment) -> None:
@@ -144,8 +144,8 @@ class LogSegments(list[Segment]):
         return None
 
     def aborted_among(self, offset: int, size: int, log_end_offset: int) -> list[AbortedTransaction]:
-        """Return the aborted transactions that overlap a read of ``size`` bytes at ``offset``. The result may also include a few
-        transactions outside that range.
+        """Return the aborted transactions that overlap the ``size`` bytes of records starting at ``offset``. The result may also include a
+        few transactions outside that range.
         """
         number = self.number_of(offset)
         found: list[AbortedTransaction] = []
@@ -171,7 +171,7 @@ class LogSegments(list[Segment]):
         return segment, start
 
     def _upper_bound(self, offset: int, size: int, log_end_offset: int) -> int:
-        """Return an exclusive upper bound on the offsets covered by a read of ``size`` bytes at ``offset``."""
+        """Return an exclusive upper bound for the offsets in the ``size`` bytes of records starting at ``offset``."""
         segment, start = self.position_of(offset)
         number = self.number_of(segment.base_offset)
         bound = segment.upper_bound(start + size)
@@ -252,7 +252,7 @@ class LogSegments(list[Segment]):
         cleaned.change_suffix("")
 
     def complete(self) -> None:
-        """Write the indexes of all segments, for a clean shutdown."""
+        """Write every segment's indexes to disk as part of a clean shutdown."""
         active = self.active
         if not active.size:
             # Create the segment file, which must exist at the next startup even if the log is empty.
@@ -261,7 +261,7 @@ class LogSegments(list[Segment]):
         for segment in self:
             if segment is active or segment.indexes_dirty:
                 segment.write_indexes()
-        # No fsync is needed. After a power failure, startup checks the last segment's indexes and rebuilds them if necessary.
+        # No fsync is needed. After a power failure, the last segment's indexes are checked at startup and rebuilt if necessary.
         active.indexes_unsynced = False
 
     def moved(self, directory: Path) -> None:

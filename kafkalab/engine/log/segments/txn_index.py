@@ -3,8 +3,8 @@
 Records do not indicate whether their transaction was aborted, so READ_COMMITTED consumers receive this list in each fetch response. The
 ``.txnindex`` file holds one 34-byte entry per transaction, ordered by marker offset. The file exists only if there are entries.
 
-Each entry also stores the last stable offset at the time of the abort. The transactions in later entries all start at or after that offset,
-so a search can stop once that offset is past the requested range.
+Each entry also stores the last stable offset at the time of the abort. No transaction in a later entry can start before that offset. A
+search can therefore stop at the first entry whose last stable offset is past the requested range.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ class TransactionIndex:
         return False
 
     def kept_before(self, offset: int) -> int:
-        """The number of entries with a marker before ``offset``."""
+        """Return the number of entries whose abort marker comes before ``offset``."""
         count = len(self.entries)
         while count and self.entries[count - 1].last_offset >= offset:
             count -= 1

@@ -61,7 +61,8 @@ class ProcessFinder:
             try:
                 identities = self._identify({client for client, _ in batch})
             except Exception:
-                # Keep serving the clients even though the lookup failed. They get fallback names instead of process names.
+                # Keep serving the clients even though the process lookup failed. They are identified by fallback names instead of process
+                # names.
                 log.exception("could not look up the processes of %d connections", len(batch))
                 identities = {}
             self._is_loaded = True

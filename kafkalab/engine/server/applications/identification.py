@@ -32,10 +32,10 @@ LOOKUP_TIMEOUT_S: Final = 7.0
 allow for connection setup.
 """
 FIRST_BYTES_MAX: Final = 4_096
-"""The number of bytes of the first request needed to read the client id and software name."""
+"""How many bytes to read from the start of the first request to get the client id and software name."""
 LOCAL_INSTANCE: Final = "127.0.0.1"
-"""The instance name for a local client whose process is unknown. The name is fixed because one client may connect over both IPv4
-and IPv6.
+"""The instance name for a local client whose process is unknown. A constant is used instead of the IP address, because the same client may
+connect over both IPv4 and IPv6.
 """
 _SOFTWARE_NAME_FROM: Final = 3
 
@@ -89,7 +89,7 @@ class Identification:
         return True
 
     def _pass_to_loop(self, process: ClientIdentity | None) -> None:
-        # The loop is closed if the node has stopped.
+        # The event loop is already closed if the node has stopped.
         with suppress(RuntimeError):
             self._loop.call_soon_threadsafe(self._end_lookup, process)
 

@@ -65,7 +65,8 @@ def process_name(executable: str, command_line: Sequence[str], directory: str) -
         # Ignore the executable's path for "go run", which builds the program in a temporary or cache directory.
         return _entry_point(program if "go-build" in executable else executable, directory)
     runtime, arguments = match[1], command_line[1:]
-    # Setting the process title overwrites the command line with arbitrary text, so parse it only if it still starts with a runtime name.
+    # A process can overwrite its command line with arbitrary text by setting its title. Parse the command line only if it still starts with
+    # the name of a runtime, such as "python".
     if not command_line or not _RUNTIME.fullmatch(_file_name(command_line[0]).lower()):
         return runtime
     if runtime in ("python", "pypy"):
@@ -129,8 +130,8 @@ def _java_name(arguments: Sequence[str], directory: str) -> str:
             next(words, "")
         elif word.startswith("--module=") or not word.startswith("-"):
             main = AnyPath(word.removeprefix("--module=")).name
-            # The main class may be specified in a Java @argfile. In that case, this value is an application argument and must not be used
-            # as the name.
+            # If the main class is specified in a Java @argfile, this value is just an argument to the application, so it must not be used
+            # as the process name.
             if has_argument_file and not (main.endswith(".jar") or _QUALIFIED_CLASS.fullmatch(main)):
                 break
             return _java_main_name(main, directory)

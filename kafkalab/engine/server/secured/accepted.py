@@ -30,7 +30,7 @@ UNFINISHED_MAX: Final = 1_000
 """The maximum number of pending handshakes per listener. Above this limit, the oldest pending connection is dropped."""
 HANG_UPS_MIN: Final = 4
 HANG_UPS_WITHIN_MS: Final = 10_000.0
-"""Disconnects during the handshake are reported only if ``HANG_UPS_MIN`` of them occur within this period.
+"""Disconnects during the TLS handshake are reported only if at least ``HANG_UPS_MIN`` of them occur within this period.
 
 A healthy client occasionally drops an unneeded connection mid-handshake, whereas a client that does not trust the certificate disconnects
 on every attempt.
@@ -109,7 +109,8 @@ class SecuredConnection(ServerConnection):
     def _give_up(self, when: str) -> None:
         self._stop_timer()
         in_tls = self.tls is not None and bool(self.tls.first_bytes) and not self.tls.is_established
-        # Do not report a handshake failure if the client sent nothing or is waiting to be admitted under the connection limit.
+        # Do not report a handshake failure if the client sent nothing, or if it is still waiting because the connection limit has been
+        # reached.
         if in_tls or (self.info.stats.bytes_in and "admission" not in self._awaited):
             what = "TLS handshake" if in_tls else "SASL login"
             self.report(HandshakeError(Reason.TIMED_OUT, f"The client did not finish its {what} {when}. Check its security.protocol."))

@@ -25,7 +25,7 @@ from kafkalab.engine.server.secured.tls_layer import TlsLayer
 RENEW_AFTER: Final = 0.85
 """After this fraction of the session lifetime, the next request triggers re-authentication."""
 FAILURE_DELAY_MS: Final = 100.0
-"""How long to wait before reporting a rejected connection to its callers. The delay prevents a tight retry loop."""
+"""How long to wait before failing a connection's requests after its handshake is rejected. The delay prevents a tight retry loop."""
 _SASL_VERSION: Final = 1
 _LOGIN_CORRELATION_ID: Final = 0
 
@@ -57,7 +57,7 @@ class PeerSecurity:
 class _SecuredPeerConnection(PeerConnection):
     """A connection to another node that queues requests until authentication is complete.
 
-    The timeouts of queued requests keep running, so they also limit how long authentication can take.
+    Requests can time out while they are queued, so their timeouts also limit how long authentication can take.
     """
 
     def __init__(self, network: NodeNetwork, node_id: int, address: Address, security: PeerSecurity) -> None:

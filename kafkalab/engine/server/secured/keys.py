@@ -22,7 +22,7 @@ class ListenerKeys:
 
     Key stores and trust stores can be reloaded while the node is running. Open connections keep their old context.
 
-    :param endpoint: the listener's endpoint, if this node serves the listener.
+    :param endpoint: the listener's endpoint, if this node accepts connections on it.
     :param dials: whether this node connects to the same listener on other nodes.
     :raises ConfigError: see :meth:`load`.
     """

@@ -1,4 +1,4 @@
-"""Sets up security for a node's listeners and outbound connections from its config."""
+"""Uses a node's config to set up security for its listeners and outbound connections."""
 
 from __future__ import annotations
 
@@ -47,7 +47,8 @@ class NodeSecurity:
         context.config.change_checks.append(self._check_change)
 
     async def add(self, name: str, endpoint: Endpoint | None, *, dials: bool) -> None:
-        """Set up TLS and SASL for a listener. This node may serve the listener, connect to it on other nodes, or both.
+        """Set up TLS and SASL for a listener. This node may accept connections on the listener, connect to the same listener on other
+        nodes, or both.
 
         :raises ConfigError: if the listener's configs are invalid.
         """

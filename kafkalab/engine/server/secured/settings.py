@@ -34,7 +34,9 @@ class ListenerSettings:
         self._prefix = f"listener.name.{name.lower()}."
 
     def resolved(self, mechanism: str = "") -> BrokerConfig:
-        """The static configs that apply to the listener or one of its mechanisms, without their prefixes."""
+        """Return the static configs that apply to the listener or to one of its SASL mechanisms, with the listener and mechanism prefixes
+        removed.
+        """
         given = self._config.overrides
         own = _with_prefix_removed(given, self._prefix) | _with_prefix_removed(given, f"{self._prefix}{mechanism.lower()}.")
         config = BrokerConfig(_with_prefix_removed(given, "") | own)
@@ -70,7 +72,7 @@ class ListenerSettings:
                 )
 
     def mechanisms(self) -> tuple[str, ...]:
-        """The mechanisms that the listener offers. GSSAPI is omitted if other mechanisms are enabled."""
+        """Return the SASL mechanisms that the listener offers. GSSAPI is omitted if other mechanisms are enabled."""
         enabled = self.resolved().get_list(_ENABLED)
         offered = tuple(name for name in enabled if name != "GSSAPI")
         if not offered or not set(offered) <= set(MECHANISMS):

@@ -73,14 +73,14 @@ def explain_error(error: ssl.SSLError, party: str) -> HandshakeError:
 
 
 def refuses_certificate(error: ssl.SSLError) -> bool:
-    """Whether the error is an alert from the peer about this node's certificate."""
+    """Whether the error is a TLS alert indicating that the peer rejected this node's certificate."""
     alert = (error.reason or "").partition("_ALERT_")[2]
     return "CERTIFICATE" in alert or alert in ("UNKNOWN_CA", "DECRYPT_ERROR")
 
 
 @dataclass(frozen=True, slots=True)
 class OwnCertificate:
-    """The certificate chain of a listener, and the host that the listener advertises."""
+    """A listener's certificate chain and advertised host name."""
 
     chain: tuple[x509.Certificate, ...]
     advertised_host: str

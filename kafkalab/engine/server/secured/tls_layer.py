@@ -1,8 +1,8 @@
 """A TLS layer between a socket transport and a protocol.
 
-The TLS support built into event loops hides a connection until its handshake succeeds. It also discards the reason for a failed handshake.
-This layer attaches the protocol to a transport before the handshake starts. As a result, connection limits, node kills and link faults work
-the same way with and without TLS.
+The event loop's built-in TLS support does not expose a connection until its handshake succeeds, and it discards the reason for a failed
+handshake. This layer instead attaches the protocol to a transport before the handshake starts. As a result, enforcing connection limits,
+killing a node and injecting link faults all work the same way with and without TLS.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ ENCRYPT_CHUNK_BYTES: Final = 262_144
 FIRST_BYTES_KEPT: Final = 256
 _HANDSHAKE_RECORD: Final = b"\x16"
 _ALERT: Final = bytes.fromhex("15030300020250")
-"""The fatal TLS alert that is sent in response to plaintext.
+"""The fatal TLS alert that is sent when a client sends plaintext to a TLS port.
 
 Kafka also sends an alert, which lets clients detect that the port uses TLS. The alert is sent explicitly because OpenSSL may not send one.
 """
@@ -128,7 +128,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
             self._socket.write(self._outgoing.read())
 
     def connection_lost(self, exc: Exception | None) -> None:
-        # A port probe sends nothing and does not count as a failure.
+        # A port probe connects without sending any data. Do not count it as a failed handshake.
         if self.first_bytes and not self.is_established and not self._is_over:
             self._on_failed(None)
         self._is_over = True

@@ -23,7 +23,9 @@ from kafkalab.engine.zookeeper.ensemble.server.server import ZooKeeperServer
 from kafkalab.engine.zookeeper.ensemble.wire import ZkFrames, ZkMalformed, decode_client_handshake
 
 HANDSHAKE_BYTES_MAX: Final = 256
-"""The maximum size of a handshake from a cluster node. A larger first frame can only have come from an external client."""
+"""The maximum size of a ZooKeeper handshake sent by one of the cluster's nodes. If a connection's first frame is larger, it must be from an
+external client.
+"""
 GATHERED_BYTES_MAX: Final = 65_536
 
 

@@ -1,4 +1,6 @@
-"""Wires up a broker in ZooKeeper mode: its session, registration, controller request receiver and embedded controller."""
+"""Sets up the components that a broker needs in ZooKeeper mode: its session, its registration, the handler for requests from the
+controller, and its embedded controller.
+"""
 
 from __future__ import annotations
 
@@ -198,7 +200,7 @@ class ZooKeeperMembership:
         return self._replicas.offline_replicas()
 
     def controlled_shutdown(self, ctx: RequestContext[ControlledShutdownResponse.Body], request: ControlledShutdownRequest) -> None:
-        """Handle a ControlledShutdown request on the controller.
+        """Handle a ControlledShutdown request. This method runs on the controller.
 
         Move partition leadership off the broker, and respond once the new leaders have been notified.
         """

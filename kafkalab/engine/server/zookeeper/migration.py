@@ -52,7 +52,7 @@ def start_driver(context: NodeContext, connections: NodeConnections, controller:
 
 
 class MigratingMembership(ZooKeeperMembership):
-    """Membership for a ZooKeeper-mode broker that also registers with the KRaft quorum.
+    """Manages cluster membership for a ZooKeeper-mode broker that also registers with the KRaft quorum during a migration.
 
     The broker follows whichever controller has the higher epoch.
     """

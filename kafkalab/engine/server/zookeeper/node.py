@@ -123,7 +123,7 @@ class ZooKeeperNode:
         self._machine.clock.offset_ms = offset_ms
 
     def flush_telemetry(self) -> None:
-        """Report pending gauges and captured requests now, without waiting for their intervals."""
+        """Report pending gauges and captured requests now, without waiting for the next reporting interval."""
         self._machine.clock.sample_now()
         self.capture.flush()
 

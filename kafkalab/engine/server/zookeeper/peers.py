@@ -1,6 +1,7 @@
 """Connections between the servers of a ZooKeeper ensemble.
 
-Each pair of servers shares one connection for both elections and broadcast. The server with the higher id opens the connection.
+Each pair of servers uses a single connection for both leader election and atomic broadcast. The server with the higher id opens the
+connection.
 
 Each side first sends a greeting that identifies the server and its cluster. A peer's port may have been taken over by another cluster or by
 an unrelated process, and the greeting lets the server detect this.
@@ -185,8 +186,8 @@ class EnsemblePeers:
             connection.drop()
 
     def greeted(self, peer_id: int, connection: _EnsembleConnection) -> None:
-        # Replace any earlier connection from this peer. The peer has abandoned that connection or restarted, and the close may never be
-        # reported.
+        # Replace any earlier connection from this peer. The peer has either abandoned that connection or restarted, and this server may
+        # never be notified that it closed.
         if (earlier := self._by_peer.get(peer_id)) is not None:
             earlier.drop()
         self._by_peer[peer_id] = connection

@@ -43,7 +43,7 @@ def _now_ms() -> float:
 class ZkTap:
     """Captures the requests on one ZooKeeper connection. Implements :class:`~kafkalab.engine.server.node_capture.RowSource`.
 
-    Replies are matched to requests by position, because the server replies in request order.
+    Replies are matched to requests in FIFO order, because the server replies in the order in which it receives requests.
     """
 
     def __init__(self, owner: NodeCapture, connection: ZkTapped, *, is_new: bool) -> None:
@@ -53,8 +53,8 @@ class ZkTap:
         self._owner = owner
         self._connection = connection
         self._opened_ms = described.opened_ms if is_new else None
-        # Capture may have been enabled on this connection before. Start the request numbers high enough that they cannot collide with those
-        # of an earlier capture.
+        # This connection may have been captured before. Start numbering requests from a value high enough to avoid reusing numbers from the
+        # earlier capture.
         self._number = self._first_number = connection.sent_bytes
         self._waiting: deque[tuple[int | None, PackedRow]] = deque()
         """The requests that are waiting for a reply, each with the xid expected in the reply."""
@@ -143,7 +143,7 @@ class ZkTap:
         return finished, unfinished
 
     def _row(self, api_key: int, frame: bytes, arrived_ms: float) -> PackedRow:
-        """Build the capture entry for a request that has no response yet.
+        """Create the entry for a captured request that has no response yet.
 
         A watch event has no request. In that case, ``frame`` is the event and is used only to extract the znode path.
         """

@@ -54,7 +54,7 @@ _LOST_RACE: Final = (ZkCode.NODE_EXISTS, ZkCode.BAD_VERSION, ZkCode.CONNECTION_L
 
 
 class BrokerPusher(MetadataPublisher, Protocol):
-    """Sends the controller's metadata image to the brokers. Deltas are ignored while this node is not the active controller."""
+    """Sends the controller's metadata image to the brokers. Metadata changes are ignored while this node is not the active controller."""
 
     def became_leader(self, controller_epoch: int) -> None:
         """Send the full state to all brokers. This can be called more than once with the same epoch."""
@@ -157,8 +157,8 @@ class ControllerElection:
     def _read_controller(self) -> None:
         """Read the current controller and its epoch from ZooKeeper.
 
-        The epoch is read before ``/controller``. If the second read shows that this broker owns ``/controller``, the epoch cannot belong to
-        a later controller.
+        The epoch is read first, and ``/controller`` second. If this broker still owns ``/controller`` at the second read, the epoch cannot
+        have been written by a newer controller.
         """
         if self._pusher is None:
             return
@@ -186,8 +186,8 @@ class ControllerElection:
                 self._elect(epoch)
         elif controller.stat is None or controller.stat.ephemeral_owner != self._client.session_id:
             winner_id, kraft_epoch = values.controller_of(controller.data) or (-1, -1)
-            # After a restart, /controller can still contain this broker's id until its previous session expires. Treat that as having no
-            # controller.
+            # After a restart, /controller can still contain this broker's id until its previous session expires. In that case, act as if
+            # there were no controller.
             self._set_controller(-1 if winner_id == self._node_id else winner_id, translatable("another node owns the /controller znode"))
             self._predecessor_id = winner_id if kraft_epoch < 0 else -1
             if self._is_racing:

@@ -70,8 +70,8 @@ def plan_takeover(image: MetadataImage, elections: PartitionElections, live: Liv
     for topic in image.topics_by_id.values():
         for partition_id, partition in topic.partitions.items():
             # Detect broker restarts that no controller has handled yet. When a broker registers, the controller rewrites the state znode of
-            # every partition that keeps the broker in its ISR. A state znode that is older than the broker's registration therefore
-            # indicates an unhandled restart.
+            # every partition whose ISR still includes that broker. If such a znode is older than the broker's registration, the restart has
+            # not been handled.
             written_zxid = tree.znodes.get(paths.partition_state(topic.name, partition_id), CopiedZnode()).mzxid
             left = [member for member in partition.isr if member not in live or 0 < written_zxid < live[member].broker_epoch]
             if left or partition.leader == NO_LEADER or partition.is_reassigning:
@@ -99,7 +99,7 @@ def _remaining_isr(partition: PartitionRegistration, left: Collection[int], live
 
 
 def follow(controller: QuorumController, live: LiveBrokers) -> None:
-    """Queue controller operations that update the brokers in the metadata image to match ``live``.
+    """Queue the controller operations needed to bring the metadata image in line with the set of live brokers (``live``).
 
     Each operation is planned using the result of the previous operation.
     """

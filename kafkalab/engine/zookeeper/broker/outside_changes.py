@@ -1,8 +1,8 @@
 """Lets the controller react to znode changes made by other ZooKeeper clients, such as brokers, legacy tools and operators.
 
-When a watch fires, a controller operation is queued. The operation updates both the metadata image and the znode writer's cached tree from
-ZooKeeper. No write is in progress at that time. Because the image and the cached tree are updated together, nothing needs to be written
-back to ZooKeeper. The controller's own writes also fire the watches, but cause no changes.
+When a watch fires, a controller operation is queued, and it runs when no write is in progress. The operation reads the changes from
+ZooKeeper and applies them to both the metadata image and the znode writer's cached tree. Because the two stay in sync, nothing needs to be
+written back to ZooKeeper. The controller's own writes also trigger the watches, but the resulting operations are no-ops.
 
 As in Kafka 3.9, the controller acts on:
 
@@ -85,8 +85,8 @@ class OutsideChanges:
         self._writer = None
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
-        """Check whether the reassignment request znode can be deleted after this metadata change. The znode is kept until all partitions
-        that it lists have been reassigned.
+        """After a metadata change, check whether the znode that requested a reassignment can be deleted. The znode is kept until all the
+        partitions listed in it have been reassigned.
         """
         is_requested = self._writer is not None and paths.REASSIGN_PARTITIONS in self._writer.tree.znodes
         if is_requested and (delta.deleted_topics or any(old and old.is_reassigning for old in delta.changed_partitions.values())):

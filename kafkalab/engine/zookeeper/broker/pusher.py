@@ -77,9 +77,10 @@ class MetadataPusher:
     """Sends the controller's metadata image to the brokers. It is active only between :meth:`became_leader` and :meth:`resigned`.
 
     :param network: used to connect to the brokers on the ``listener_name`` listener.
-    :param is_recipient: selects which unfenced brokers receive requests. UpdateMetadata still lists all unfenced brokers.
+    :param is_recipient: returns whether an unfenced broker should be sent requests. UpdateMetadata lists all unfenced brokers regardless.
     :param on_replicas: called with a broker's id and the offline and online replicas from its LeaderAndIsr response.
-    :param on_taken_over: called with the broker count once all reachable brokers have received the initial full state.
+    :param on_taken_over: called once all reachable brokers have received the full cluster state from the new controller. Its argument is
+        the number of brokers.
     :param unreadable_topics: returns the topics that exist but are missing from the image. Brokers keep the logs of these topics.
     """
 

@@ -2,9 +2,9 @@
 
 The requests are converted to metadata records, so the broker's components see the same deltas as in KRaft mode.
 
-Kafka keeps its metadata cache separate from its replica state, but KafkaLab uses a single image for both. A LeaderAndIsr request lists only
-the partitions on this broker. Adding them immediately would show clients and coordinators an incomplete topic. Instead, new partitions are
-added when the UpdateMetadata request arrives with the whole topic.
+Kafka keeps its metadata cache separate from its replica state, but KafkaLab uses a single metadata image for both. A LeaderAndIsr request
+lists only the partitions on this broker, so applying it immediately would expose an incomplete topic to clients and coordinators. Instead,
+new partitions are added when the UpdateMetadata request arrives, because it describes the whole topic.
 """
 
 from __future__ import annotations
@@ -88,8 +88,9 @@ class MetadataReceiver:
         elif request.broker_epoch < 0 or request.broker_epoch != self._broker_epoch(request.is_kraft_controller):
             ctx.respond({"error_code": Errors.STALE_BROKER_EPOCH})
         elif request.controller_epoch == self.controller_epoch and ctx.connection.id < self._connection_id:
-            # Drop requests from an older connection. The topic and broker lists in these requests are not versioned, so a delayed request
-            # could overwrite a recreated topic with the state of the deleted topic.
+            # Drop requests from a connection that the controller has since replaced. The topic and broker lists in these requests are not
+            # versioned. If a topic had been deleted and recreated, a delayed request could overwrite the new topic's state with the old
+            # topic's state.
             ctx.close("superseded", "the controller has opened a newer connection")
         else:
             self.controller_epoch, self._connection_id = request.controller_epoch, ctx.connection.id
@@ -97,7 +98,9 @@ class MetadataReceiver:
         return False
 
     def leader_and_isr(self, ctx: RequestContext[LeaderAndIsrResponse.Body], request: LeaderAndIsrRequest) -> None:
-        """Handle a LeaderAndIsr request by making replicas leaders or followers. The response lists the offline replicas."""
+        """Handle a LeaderAndIsr request, which tells this broker to become the leader or a follower for each partition. The response lists
+        the offline replicas.
+        """
         if not self._admits(ctx, request):
             return
         delta, errors = MetadataDelta(), {}
@@ -244,8 +247,8 @@ class MetadataReceiver:
         old = self._image.topics_by_id[topic_id].partitions.get(state.partition_index)
         if old is not None and (state.leader_epoch, partition_epoch) < (old.leader_epoch, old.partition_epoch):
             return Errors.STALE_CONTROLLER_EPOCH
-        # ZooKeeper does not record which log directory holds a replica. Mark only new replicas as unassigned. An existing replica may be in
-        # a failed directory, and must not be recreated elsewhere.
+        # ZooKeeper does not record which log directory holds a replica. Set the directory to "unassigned" only for new replicas, because an
+        # existing replica may be in a failed directory and must not be recreated elsewhere.
         is_new = details.is_new if details is not None else old is not None and old.directory_of(self._node_id) == DIRECTORY_UNASSIGNED
         directories = (DIRECTORY_UNASSIGNED if is_new else DIRECTORY_LOST,) * len(state.replicas)
         new = PartitionRegistration(state.replicas, state.isr, state.leader, state.leader_epoch, partition_epoch, directories)

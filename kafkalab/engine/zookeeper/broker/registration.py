@@ -105,8 +105,8 @@ class ZnodeRegistration:
 
     def _prepare(self, reply: ZkReply) -> None:
         if reply.error == ZkCode.NO_NODE and self._has_logs():
-            # Stop the broker if it has logs but ZooKeeper is empty. The controller would not know about any topics, so the broker would
-            # treat all of its logs as stray.
+            # Stop the broker if it has logs on disk but ZooKeeper is empty. The controller would not know about any topics, so the broker
+            # would treat all of its logs as stray replicas.
             text = translatable(
                 "Broker {broker_id} has logs from cluster {cluster_id}, but ZooKeeper has no data for that cluster. Restore "
                 "ZooKeeper's data directory, or check zookeeper.connect."

@@ -41,7 +41,7 @@ Kafka's brokers access ZooKeeper directly for this data, so clients expect to se
 _BETWEEN_NODES: Final = frozenset({*ONLY_ON_ZOOKEEPER, *TO_ELECTED_BROKER})
 _NEVER_HELD: Final = _BETWEEN_NODES | {ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE}
 PATIENCE_MS: Final = 1_000.0
-"""The maximum time that a response waits for metadata to propagate. This applies both to changes sent to other brokers and to changes read
+"""The maximum time to delay a response while metadata propagates. This applies both to changes sent to other brokers and to changes read
 from ZooKeeper.
 """
 
@@ -148,6 +148,6 @@ def _if_active_controller(handle: Handler, services: ControllerServices, ctx: Re
     if not services.controller.is_active:
         raise ApiError(Errors.NOT_CONTROLLER)
     if ctx.api_key is ApiKey.ENVELOPE and ctx.connection.listener_name != services.config.get_string("inter.broker.listener.name"):
-        # An Envelope request can claim any principal, so accept it only on the inter-broker listener.
+        # The sender of an Envelope request can impersonate any principal, so accept these requests only on the inter-broker listener.
         raise ApiError(Errors.CLUSTER_AUTHORIZATION_FAILED)
     return handle(services, ctx, request)

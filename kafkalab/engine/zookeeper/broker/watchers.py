@@ -86,8 +86,8 @@ class SettingsWatcher:
             else:
                 done()
 
-        # ZooKeeper delivers pending watch events before the sync reply, and those events trigger reads. Wait READS_PER_CHANGE more round
-        # trips for those reads to finish. This is sufficient because replies arrive in request order.
+        # ZooKeeper delivers pending watch events before it replies to a sync, and each event makes this broker read more znodes. Make
+        # READS_PER_CHANGE more round trips to let those reads finish. This is sufficient because replies arrive in request order.
         if self._client.is_connected:
             self._client.sync(paths.CONFIG, lambda _reply: wait(READS_PER_CHANGE))
         else:
@@ -110,8 +110,8 @@ class SettingsWatcher:
             if records is None:
                 log.warning("Ignoring znode %s because its value cannot be read", path)
             elif isinstance(owner := owner_of(path), ConfigResource) and owner.type == CONFIG_BROKER:
-                # Report a config change even if no value changed, because the broker must reload a key store when its location is set again
-                # to the same path.
+                # Report a config change even if no value changed. Setting a key store's location to the same path again must make the
+                # broker reload the file.
                 delta.changed_configs.add(owner)
             for record in records or ():
                 image.replay(record, delta)

@@ -33,7 +33,7 @@ RETRY_FIRST_MS: Final = 10
 RETRY_MAX_MS: Final = 250
 """The maximum reconnect backoff. The backoff increases by one millisecond after each failed attempt."""
 WATCHES_PER_REQUEST_MAX: Final = 1_000
-"""The maximum number of watches per setWatches request. Given the length of Kafka's topic paths, this keeps the request size below
+"""The maximum number of watches per setWatches request. It is low enough that a request full of Kafka topic paths stays below
 ``jute.maxbuffer``.
 """
 
@@ -44,10 +44,10 @@ OnWatch = Callable[[WatchEvent], None]
 
 
 class SessionChange(Enum):
-    """A state change of a client's session."""
+    """A change in the state of a ZooKeeper client's session."""
 
     OPENED = "opened"
-    """A new session was opened, either initially or after an expiry."""
+    """A new session was opened, either on the first connection or after the previous session expired."""
     DISCONNECTED = "disconnected"
     RECONNECTED = "reconnected"
     EXPIRED = "expired"
@@ -157,11 +157,11 @@ class ZooKeeperClient:
         self._listeners.append(listener)
 
     def start(self) -> None:
-        """Connect, and keep trying until the client is closed."""
+        """Connect to the ensemble, retrying until the client is closed."""
         self._frames = wire.ZkFrames(REPLY_BYTES_MAX)
         self._socket = self._dial(self.server, self._received, self._disconnect)
         self._socket.write(wire.encode_client_handshake(self._session._replace(last_zxid=self._last_zxid, node_id=self._node_id)))
-        # Divide the timeout among the servers, so that each server can be tried before the session expires.
+        # Give each connection attempt an equal share of the session timeout, so that every server can be tried before the session expires.
         self._alarm.set(self.session_timeout_ms / len(self._servers), self._disconnect)
 
     def close(self, done: Callable[[], None] = lambda: None) -> None:

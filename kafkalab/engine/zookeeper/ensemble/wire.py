@@ -145,8 +145,8 @@ class ZkHandshake(NamedTuple):
     last_zxid: int = 0
     """The highest zxid that the client has seen. Present only in requests."""
     node_id: int | None = None
-    """The id of the connecting KafkaLab node. This KafkaLab extension is sent only in requests. It follows the standard fields, so Apache
-    ZooKeeper ignores it.
+    """The id of the connecting KafkaLab node. This field is a KafkaLab extension and appears only in requests. It comes after the standard
+    fields, so Apache ZooKeeper ignores it.
     """
 
 

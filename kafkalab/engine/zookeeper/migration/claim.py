@@ -1,7 +1,8 @@
-"""Lets a KRaft controller claim the ``/controller`` znode from the brokers, and release it again.
+"""Lets a KRaft controller take over the ``/controller`` znode from the ZooKeeper-mode brokers, and release it later.
 
-A claim increments ``/controller_epoch``, which fences the previous controller. It also makes ``/controller`` persistent, so that no broker
-can be elected. ``/migration`` exists from the first claim until a rollback returns control to the brokers.
+Taking over increments ``/controller_epoch``, which fences the previous controller. It also makes ``/controller`` a persistent znode, so
+that no broker can be elected controller. The ``/migration`` znode is created on the first takeover, and exists until a rollback returns
+control to the brokers.
 """
 
 from __future__ import annotations
@@ -57,11 +58,11 @@ def is_claimed(tree: CopiedTree) -> bool:
 
 
 def claim(tree: CopiedTree, node_id: int, kraft_epoch: int, wall_ms: int) -> ControllerClaim:
-    """Build the operations that take over from the controller currently recorded in ``tree``."""
+    """Build the ZooKeeper operations that take the controller role away from the current controller, as recorded in ``tree``."""
     old = tree.znodes.get(paths.CONTROLLER_EPOCH)
     version = 0 if old is None else old.version + 1
-    # Each election increments both the stored epoch and the znode's version. Fall back to the version in case the stored epoch was
-    # overwritten.
+    # The znode's version serves as a fallback in case the stored controller epoch was overwritten. This works because each election
+    # increments both numbers.
     epoch = (values.controller_epoch_of(tree.data(paths.CONTROLLER_EPOCH)) or version) + 1
     data = str(epoch).encode()
     operations = [

@@ -33,7 +33,7 @@ class ControllerFinder:
 
     @property
     def leader_id(self) -> int:
-        """The id of the presumed quorum leader, which receives the next request."""
+        """The id of the voter that is assumed to be the quorum leader. The next request is sent to this voter."""
         if (hint := self._pushed_by()) != self._hint:
             self._hint = hint
             self._guess = hint if hint in self._voters else self._guess

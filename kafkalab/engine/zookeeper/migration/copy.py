@@ -26,7 +26,7 @@ from kafkalab.engine.zookeeper.znodes.tree import CopiedTree
 def copy_records(tree: CopiedTree, image: MetadataImage, config: BrokerConfig, node_id: int) -> list[MetadataRecord]:
     """Convert the znodes in ``tree`` to metadata records, including any leader elections that the last ZooKeeper controller left pending.
 
-    :param image: the quorum's current metadata, which includes the brokers.
+    :param image: the KRaft quorum's current metadata, including the broker registrations.
     """
     records: list[MetadataRecord] = []
     copied = image.copy()
@@ -39,8 +39,8 @@ def copy_records(tree: CopiedTree, image: MetadataImage, config: BrokerConfig, n
 
     add(map(_with_directories, reader.metadata_records(tree)))
     live = {broker_id: record for broker_id, record in reader.registered_brokers(tree).items() if elections.is_active(broker_id)}
-    # Keep only the partition changes, and do not fence brokers that have no znode. The KRaft controller fences brokers based on heartbeats
-    # instead.
+    # Use only the partition changes from the takeover plan. The plan also fences brokers that have no znode, but a KRaft controller fences
+    # brokers based on heartbeats.
     add(record for record in plan_takeover(copied, elections, live, tree).records if isinstance(record, PartitionChangeRecord))
     for broker_id in filter(elections.is_active, sorted(copied.brokers)):
         add(elections.with_unfenced(broker_id))

@@ -78,8 +78,8 @@ _Arguments = ParamSpec("_Arguments")
 class MigrationDriver:
     """Drives the migration from ZooKeeper to KRaft.
 
-    The driver is a metadata publisher that receives each change after the controller does. It also forwards quorum leadership changes from
-    the metadata loader to the controller.
+    The driver is a metadata publisher, and is notified of each change after the controller. When the metadata loader reports a quorum
+    leadership change, the driver forwards it to the controller.
 
     :param make_pusher: creates the component that sends metadata to the brokers. It takes an image of the metadata that has been
         written to ZooKeeper so far.
@@ -220,8 +220,8 @@ class MigrationDriver:
         Every broker that is alive or hosts a replica must have registered with the KRaft quorum. After the quorum takes over, it cannot
         reach unregistered brokers.
 
-        Every topic whose partitions have been created must have a readable znode. Otherwise, the topic would be left out of the copy, and
-        fixing the znode afterwards would not restore it.
+        If a topic's partitions have been created, its znode must be readable. Otherwise, the topic would not be copied to the metadata log,
+        and fixing the znode afterwards would not bring the topic back.
         """
         tree, used = CopiedTree(), set[str]()
         ready = {broker.broker_id for broker in self._image.alive_brokers()}
@@ -303,7 +303,7 @@ class MigrationDriver:
         controller, image = self._controller, self._image
 
         def plan() -> Plan:
-            # Skip the copy if a broker has restarted since the znodes were read, because the znode data would be stale.
+            # Do not copy the metadata if a broker has restarted since the znodes were read, because the data would be stale.
             if not controller.awaits_metadata or broker_epochs != self._broker_epochs():
                 return Plan()
             records = copy_records(tree, image, controller.config, controller.node_id)
@@ -387,7 +387,7 @@ class MigrationDriver:
             else:
                 self._enter(DriverState.HANDED_BACK)
 
-        # Invalidate the current attempt's callbacks first, so that the driver ignores the watch event for /controller.
+        # Invalidate the pending callbacks first, so that the driver ignores the watch event for /controller.
         self._end_attempt()
         self._client.multi(release(held), self._bind_to_attempt(released))
 

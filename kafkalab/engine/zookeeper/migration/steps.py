@@ -1,7 +1,8 @@
 """Determines the sequence of steps for a migration and its rollback.
 
-The migration state consists only of each node's metadata mode. Each step changes the mode of some nodes and restarts them. The nodes then
-update their own files and znodes. Modes are saved before the restart, so the migration can resume even if the process is killed.
+The state of a migration is determined entirely by the nodes' metadata modes. Each step changes the mode of some nodes and restarts them.
+The nodes then update their own files and znodes. Modes are saved before the restart, so the migration can resume even if the process is
+killed.
 
 Before each step, the caller must wait until the migration driver has reached :func:`awaited_state`. The brokers must also be online, and
 all partitions must be in sync.

@@ -22,7 +22,7 @@ all znodes.
 
 
 class ChangeFeed:
-    """Watches the parent znodes of change notifications.
+    """Watches the znodes under which Kafka creates change notifications.
 
     :param on_changed: called with the paths of the znodes to re-read.
     :param purges: whether to delete old notifications when a new notification appears.
@@ -38,8 +38,8 @@ class ChangeFeed:
     def start(self) -> None:
         """Start watching for change notifications. Call this once per ZooKeeper session.
 
-        To avoid missing changes, read the znodes after this call. Any change that those reads do not see is reported through
-        ``on_changed``.
+        To avoid missing changes, call this method before reading the znodes. Every change is then either visible to the reads or reported
+        through ``on_changed``.
         """
         self._seen_ms = {}
         for folder in paths.CHANGE_FOLDERS:

@@ -35,7 +35,7 @@ CHANGE_FOLDERS: Final = {
     EXTENDED_ACL_CHANGES: "acl_changes_",
     TOKEN_CHANGES: "token_change_",
 }
-"""Maps the parent path of each type of change notification to the name prefix of its sequential znodes."""
+"""The name prefix for each type of change notification znode, keyed by parent path. ZooKeeper appends a sequence number to the prefix."""
 
 
 def broker(broker_id: int) -> str:

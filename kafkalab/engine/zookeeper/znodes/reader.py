@@ -1,8 +1,8 @@
 """Converts znodes into metadata records.
 
-Legacy tools and interrupted controllers can leave incomplete data, which this module repairs. It assigns an id to any topic that has no id,
-and elects an initial leader for any partition that has no state znode. ``ZnodeWriter`` later writes these repairs back to ZooKeeper. Topics
-with an unreadable znode are skipped.
+A legacy tool or an interrupted controller can leave incomplete data in ZooKeeper. This module repairs the data by assigning missing topic
+ids and by electing an initial leader for any partition that has no state znode. ``ZnodeWriter`` later writes these repairs back to
+ZooKeeper. Topics with an unreadable znode are skipped.
 """
 
 from __future__ import annotations
@@ -55,8 +55,8 @@ def metadata_records(tree: CopiedTree, known: MetadataImage | None = None) -> li
         if topic_configured_by(path) is None:
             records += settings_records(empty, path, tree.data(path))
     if (block := tree.znodes.get(paths.PRODUCER_ID_BLOCK)) is not None:
-        # Each producer id block allocation increments the znode's version. If the znode's data was overwritten, derive the next producer id
-        # from that version.
+        # If the znode's data was overwritten, derive the next producer id from the znode's version, which is incremented every time a block
+        # of producer ids is allocated.
         next_id = values.next_producer_id_of(block.data) or block.version * values.PRODUCER_ID_BLOCK_LENGTH
         if next_id > 0:
             records.append(ProducerIdsRecord(broker_id=NO_BROKER, broker_epoch=NO_BROKER, next_producer_id=next_id))
@@ -96,7 +96,7 @@ def topic_records(
     """Return the records for a topic, its configs and its partitions, or an empty list if the topic's znode is unreadable.
 
     :param live: the brokers that can lead a new partition.
-    :param taken_ids: the ids of the other topics. Used to detect a duplicate id in a znode that was copied from another topic.
+    :param taken_ids: the ids that other topics already use. A duplicate id can occur if the znode was copied from another topic.
     """
     stored = stored_topic(tree, name) or (known and StoredTopic.of(known))
     if not stored:

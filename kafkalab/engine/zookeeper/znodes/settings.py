@@ -50,7 +50,7 @@ _RESOURCE_FOLDERS: Final = {
 _RESOURCE_TYPES: Final = {folder: kind for kind, folder in _RESOURCE_FOLDERS.items()}
 _DEFINITIONS: Final = {CONFIG_TOPIC: ZOOKEEPER_TOPIC_CONFIGS, CONFIG_CLIENT_METRICS: CLIENT_METRICS_CONFIGS, CONFIG_GROUP: GROUP_CONFIGS}
 _ENTITY_TYPES: Final = {"users": "user", "clients": "client-id", "ips": "ip"}
-"""Maps path components to quota entity types, in the order in which they appear in a path."""
+"""Maps znode path components to quota entity types. The entries are in the same order as the components in a path."""
 _ENTITY_SHAPES: Final = (["users"], ["clients"], ["users", "clients"], ["ips"])
 _WHOLE_QUOTAS: Final = ("producer_byte_rate", "consumer_byte_rate", "connection_creation_rate")
 _QUOTAS: Final = (*_WHOLE_QUOTAS, "request_percentage", "controller_mutation_rate")
@@ -283,7 +283,7 @@ def _token_of(token_id: str, fields: Any) -> DelegationTokenRecord:
 
 
 def change_node(path: str) -> tuple[str, bytes]:
-    """Return the parent path and the data for a change notification that makes brokers reread the znode at ``path``."""
+    """Build a change notification that tells brokers to reread the znode at ``path``. Return the notification's parent path and data."""
     folder, _, name = path.rpartition("/")
     if folder == paths.TOKENS:
         return paths.TOKEN_CHANGES, name.encode()

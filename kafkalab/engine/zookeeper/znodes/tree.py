@@ -17,7 +17,7 @@ log = logging.getLogger(logger_name(__name__))
 
 
 class CopiedZnode(NamedTuple):
-    """A cached copy of a znode, as it was last read or written. The zxid fields are set only by reads, and are 0 otherwise."""
+    """A cached copy of a znode, as of the last read or write. The zxid fields are 0 unless the copy was read from ZooKeeper."""
 
     data: bytes | None = None
     version: int = ANY_VERSION
@@ -101,7 +101,7 @@ class TreeReading:
         self._client.get(path, self._track_reply(take), watch)
 
     def folder(self, path: str, then: Callable[[list[str]], None], watch: OnWatch | None = None) -> None:
-        """List the children of a znode, sorted."""
+        """List a znode's children in sorted order."""
         self._client.children(path, self._track_reply(lambda reply: then(sorted(reply.children))), watch)
 
     def subtree(self, path: str, *, is_quick: bool = False) -> None:

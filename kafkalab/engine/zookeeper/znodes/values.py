@@ -155,9 +155,9 @@ def broker_value(endpoints: Iterable[BrokerEndpoint], rack: str | None, wall_ms:
 
 @or_none
 def broker_of(name: str, data: bytes | None, czxid: int) -> RegisterBrokerRecord:
-    """Decode a znode under ``/brokers/ids`` into the registration record of a fenced broker.
+    """Decode a znode under ``/brokers/ids`` into a broker registration record. The broker is initially fenced.
 
-    The broker epoch is the zxid that created the znode.
+    The znode's creation zxid is used as the broker epoch.
     """
     fields = from_json(data)
     protocols = fields.get("listener_security_protocol_map", {})
@@ -272,6 +272,6 @@ def state_of(data: bytes | None) -> StoredState:
 
 @or_none
 def listed_partitions_of(data: bytes | None) -> dict[tuple[str, int], tuple[int, ...]]:
-    """Decode a request znode under ``/admin`` into a mapping from each listed partition to its requested replicas."""
+    """Decode a request znode under ``/admin``. Return the requested replicas for each partition in the request."""
     rows = from_json(data)["partitions"]
     return {(text(row["topic"]), number(row["partition"])): broker_ids(row.get("replicas", [])) for row in rows}

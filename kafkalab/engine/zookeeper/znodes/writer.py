@@ -6,7 +6,7 @@ image and writes the differences.
 A large change needs several multi requests, so it can be interrupted partway through. Operations are ordered so that the next controller
 can use or repair any partial result:
 
-- A topic deletion starts by writing the deletion marker.
+- When a topic is deleted, the deletion marker is written first.
 - State znodes of changed partitions are written first, then the topic's znode, then the state znodes of new partitions.
 - A change notification is written after the znode that it refers to.
 """
@@ -38,12 +38,13 @@ headers.
 
 
 class ZnodeWriter:
-    """A :class:`~kafkalab.engine.metadata.loader.MetadataPublisher` that writes to ZooKeeper during one controller epoch and session.
+    """A :class:`~kafkalab.engine.metadata.loader.MetadataPublisher` that writes to ZooKeeper. Each instance is valid for a single
+    controller epoch and ZooKeeper session.
 
     :param tree: the contents of ``paths.METADATA_ROOTS``, read after the election. The writer modifies this object.
     :param epoch_version: the version of ``/controller_epoch``, which every multi request checks.
     :param on_failed: see :class:`FencedMultis`. To recover, reread the tree and create a new writer.
-    :param marks: additional znodes and their values, written after each change.
+    :param marks: additional znodes to write after each metadata change, with their values.
     """
 
     def __init__(
@@ -58,7 +59,9 @@ class ZnodeWriter:
     ) -> None:
         self.tree = tree
         self.block_owner_id = NO_BROKER
-        """The broker that the next producer id block is assigned to. The caller sets this if known, because the image does not store it."""
+        """The broker that receives the next block of producer ids. The metadata image does not store this, so the caller sets it when it is
+        known.
+        """
         self._controller_epoch = controller_epoch
         self._marks = marks
         self._multis = FencedMultis(client, [ZkRequest(OpCode.CHECK, paths.CONTROLLER_EPOCH, version=epoch_version)], on_failed)
@@ -188,7 +191,7 @@ class ZnodeWriter:
     def _write_state(self, topic: TopicImage, partition_id: int) -> None:
         """Write a partition's state znode.
 
-        The znode's version serves as the partition epoch, so the znode is written once per epoch increment.
+        The znode is written once for each increment of the partition epoch, because the znode's version serves as that epoch.
         """
         path, partition = paths.partition_state(topic.name, partition_id), topic.partitions[partition_id]
         znode, state = self.tree.znodes.get(path, CopiedZnode()), StoredState.of(partition)

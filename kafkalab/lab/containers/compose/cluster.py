@@ -69,8 +69,8 @@ def read_compose(
     """Plan a cluster from Compose files, without starting it.
 
     :param given: the user's options. Any configs, topics, ports, hosts and Kafka version set here take precedence over the files.
-    :param service: the name of a broker, ZooKeeper or registry service to start with its cluster. Use it if the files define several
-        clusters or registries, or use an unrecognized image.
+    :param service: the name of a broker, ZooKeeper or schema registry service. That service and the cluster it belongs to are started. Set
+        this if the files define several clusters or registries, or if an image is not recognized.
     :param env_files: env files to read instead of the project's ``.env`` file.
     :raises ConfigError: if a file is invalid or has no cluster that can be started.
     :raises HostError: if the resulting options are invalid.
@@ -171,7 +171,7 @@ def _check_external_config(member: Member, report: Report) -> None:
 
 
 def _mounts_config(service: Service) -> bool:
-    """Whether a service mounts a broker config file, or a directory from which its command reads one."""
+    """Whether a service mounts a broker config file, or its command reads a config file from a mounted directory."""
     if any(re.search(r"(server|kafka|broker)[\w-]{0,9}\.properties|(redpanda|bootstrap)\.ya?ml", mount) for mount in service.mounts):
         return True
     directories = tuple(f"{path.rstrip('/')}/" for mount in service.mounts for path in mount.split(":") if path.startswith("/"))

@@ -1,4 +1,4 @@
-"""Finds topics and config overrides in the text of a service's commands. The commands are never run."""
+"""Extracts topic definitions and config overrides from a Compose service's commands, without running them."""
 
 from __future__ import annotations
 
@@ -38,10 +38,11 @@ def overrides_of(service: Service) -> dict[str, str]:
 
 
 def created_topics(service: Service) -> Iterator[tuple[str, str]]:
-    """Yield the server address and the topic definition of each ``kafka-topics --create`` command. The definition uses the syntax of
+    """Yield the server address and topic definition from each ``kafka-topics --create`` command. The definition uses the same syntax as
     KafkaLab's ``--topic`` option.
 
-    A ``for`` loop over a list of words is expanded. Other shell variables are left unexpanded, so a definition that uses one is invalid.
+    A ``for`` loop over a list of words is expanded. Other shell variables are not, so a topic definition that contains such a variable is
+    invalid.
     """
     script = script_of(service)
     loops = list(_LOOP.finditer(script))

@@ -1,4 +1,4 @@
-"""Reads the broker configs of a Compose file's Kafka services."""
+"""Reads broker configs from the Kafka services in a Compose file."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ _SECURITY_KEY: Final = re.compile(r"(ssl|sasl|listener\.name|authorizer|principa
 
 
 class NodeConfigs(NamedTuple):
-    """The configs of one service."""
+    """The Kafka configs for a single Compose service."""
 
     settings: dict[str, str]
     """The configs to apply, together with the container's listener configs."""

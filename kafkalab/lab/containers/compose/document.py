@@ -61,8 +61,8 @@ def load_document(path: Path) -> dict[str, object]:
 
 
 class _Builder:
-    """Builds Python values from YAML parser events. A YAML alias shares the object of its anchor instead of copying it, so aliases cannot
-    exhaust memory.
+    """Builds Python values from YAML parser events. An alias refers to the same object as its anchor rather than to a copy, so aliases
+    cannot exhaust memory.
     """
 
     def __init__(self, path: Path, events: Iterator[Any]) -> None:
@@ -72,7 +72,7 @@ class _Builder:
         self._merged_keys = 0
 
     def build(self, event: Any, depth: int) -> object:
-        """Return the value that starts with ``event``."""
+        """Build the YAML value whose first parser event is ``event``."""
         if depth > DEPTH_MAX:
             raise self._error(event, f"values are nested more than {DEPTH_MAX} levels deep")
         if isinstance(event, yaml.AliasEvent):

@@ -60,7 +60,7 @@ class Image(NamedTuple):
     @property
     def kafka_release(self) -> tuple[int, int] | None:
         """The image's Kafka version as (major, minor), or None if it cannot be determined from the tag."""
-        if match := re.search(rf"(?:kafka-|^2\.1[0-3]-){_VERSION}", self.tag):  # the tag formats of the Strimzi and wurstmeister images
+        if match := re.search(rf"(?:kafka-|^2\.1[0-3]-){_VERSION}", self.tag):  # tag formats used by the Strimzi and wurstmeister images
             return int(match[1]), int(match[2])
         if (match := re.match(_VERSION, self.tag)) is None:
             if self.vendor in _TAGGED_AS_KAFKA and (last := {"2": (2, 8), "3": (3, 9)}.get(self.tag.partition("-")[0])):

@@ -57,7 +57,7 @@ class _Listener(NamedTuple):
 
 
 class HostListeners(NamedTuple):
-    """The listeners of a cluster on this machine."""
+    """The listeners that a cluster opens on the local machine."""
 
     config: dict[str, str]
     ports: dict[Member, dict[str, int]]
@@ -115,7 +115,7 @@ def map_listeners(
                 "Port {port} is already used by another listener, so listener {listener} on {service} is assigned a free port instead."
             )
             report.warn(text.format(port=listener.port, listener=listener.name, service=listener.member.service.name))
-    # The ports in this cluster-wide listener config are used for brokers that are added later.
+    # The ports in the cluster-wide listener config apply to any brokers that are added later.
     bound = [Named(name, host, ports[listener.member][name]) for name, listener in first.items()]
     advertised = [
         Named(named.name, _advertised_host(first[named.name], first.values(), host, options.advertised_host), named.port) for named in bound
@@ -145,7 +145,8 @@ def _listeners_of(member: Member, settings: Mapping[str, str]) -> Iterator[_List
             continue
         container_port = bound.get(name, named).port or DEFAULT_PORT
         published = service.published(container_port)
-        # Any host other than the service's own name, such as an IP address or host.docker.internal, is assumed to refer to the Docker host.
+        # Assume that the host refers to the Docker host unless it is the service's own name. This covers IP addresses and
+        # host.docker.internal, for example.
         is_for_host = is_loopback(named.host) or (named.host.lower() not in service.host_names and "." in named.host)
         if is_for_host and any(0 <= named.port - first < len(ports) for ports, first in service.ports) and not published:
             published = [named.port]

@@ -49,7 +49,7 @@ _START_COMMAND: Final = re.compile(r"docker/(run|launch)|/run\.sh|start-kafka|en
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Member:
-    """A Compose service interpreted as a Kafka node."""
+    """A Compose service that is treated as a Kafka node."""
 
     service: Service
     variables: dict[str, str]
@@ -60,7 +60,7 @@ class Member:
     @classmethod
     def of(cls, service: Service) -> Member:
         """Create an instance from a service's environment variables."""
-        # Later names take precedence. Bitnami's image prefers KAFKA_CFG_X to KAFKA_X.
+        # Sort the variables from lowest to highest precedence. In Bitnami's image, KAFKA_CFG_X overrides KAFKA_X.
         names = sorted(service.variables, key=lambda name: (name not in ALIASES, name.startswith("KAFKA_CFG_")))
         variables = {ALIASES.get(name, name): service.variables[name] for name in names if service.variables[name]}
         values = {setting_name(name): value for name, value in variables.items() if name.startswith("KAFKA_")}
@@ -159,7 +159,9 @@ def _is_companion(member: Member) -> bool:
 
 
 def _broker_of(companion: Service, candidates: Sequence[Member]) -> str | None:
-    """Return the name of a broker in the same cluster as a ZooKeeper server or a schema registry, or None if the file does not say."""
+    """Given a ZooKeeper or schema registry service, return the name of a broker in the same cluster. Return None if this cannot be
+    determined from the Compose file.
+    """
     for node in filter(_is_node, candidates):
         if services_at(node.quorum, [companion]) or services_at(_store_of(companion), [node.service]):
             return node.service.name
@@ -188,7 +190,7 @@ def _first_broker(project: Project, nodes: Sequence[Member], service_name: str |
 
 def _is_enabled(service: Service, profiles: set[str]) -> bool:
     if service.name.startswith("x-") and not service.ports:
-        # An extension field, which holds the settings that other services share through a YAML anchor.
+        # This is not a real service but a Compose extension field, whose settings other services reuse through a YAML anchor.
         return False
     return service.replicas != "0" and (not service.profiles or bool(profiles & {"*", *service.profiles}) or "" in service.profiles)
 
@@ -229,7 +231,7 @@ def _is_registry(service: Service) -> bool:
 
 
 def _store_of(service: Service) -> str:
-    """Return the addresses of the cluster in which a registry stores its schemas."""
+    """Return the addresses that a schema registry uses to reach its backing Kafka cluster."""
     names = ("KAFKASTORE_BOOTSTRAP_SERVERS", "KAFKASTORE_CONNECTION_URL", "KAFKA_BROKERS")
     return " ".join(service.variables.get(f"SCHEMA_REGISTRY_{name}", "") for name in names).strip()
 

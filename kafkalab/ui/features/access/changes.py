@@ -20,7 +20,7 @@ class AclChange(NamedTuple):
 
     @property
     def reverse(self) -> AclChange:
-        """The change that undoes this change."""
+        """Return the inverse of this ACL change."""
         return AclChange(self.acl, not self.adds)
 
     @property

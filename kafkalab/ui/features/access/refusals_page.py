@@ -37,8 +37,8 @@ WIDTHS: Final = (88, 140, 124, 160, 56, 200)
 
 
 class RefusalsPage(StageView):
-    """The table of denied requests. Its buttons act only on the row that the user has selected. This prevents the user from accidentally
-    allowing a request that has just appeared.
+    """The table of denied requests. Its buttons apply only to a row that the user has explicitly selected, so the user cannot accidentally
+    grant access for a row that has just been added.
     """
 
     PARTS = (Part.RATES,)

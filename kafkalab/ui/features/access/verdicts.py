@@ -43,8 +43,8 @@ class AclVerdict(NamedTuple):
 
     @property
     def remedy(self) -> AclChange | None:
-        """Suggest the next ACL change needed to allow the denied action, keeping the change as small as possible. If a DENY ACL matches, it
-        must be removed first, because it overrides any ALLOW ACL.
+        """Suggest the smallest ACL change to make next in order to allow the denied action. If a DENY ACL matches, it must be removed
+        first, because it overrides any ALLOW ACL.
         """
         if self.deciding is not None:
             return None if self.is_allowed_now else AclChange(self.deciding, adds=False)

@@ -22,7 +22,9 @@ SIZE_WITH_LOGIN: Final = QSize(1080, 440)
 
 
 class ConnectDialog(FormDialog):
-    """Shows the address for each client location. If no address is available, explains what to configure."""
+    """Shows which address a client should use, depending on where the client runs. If no suitable address exists, the dialog explains what
+    to configure.
+    """
 
     def __init__(
         self,

@@ -58,7 +58,7 @@ class ErrorsPage(RosterPage):
         lines = vbox(spacing=3)
         hbox((lines, 1), self.why, on=self._explanation, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=12)
         for line in (self.reason, self.advice, self.origin):
-            # Keep a long name without spaces from widening the window.
+            # Prevent a long name that cannot be wrapped from making the window wider.
             line.setMinimumWidth(1)
             lines.addWidget(line)
         self._column.addWidget(self.panel, 1)

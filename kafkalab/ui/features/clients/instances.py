@@ -28,7 +28,7 @@ class ClientRow(NamedTuple):
     topics: Sequence[str]
     group: str
     entry: ClientEntry | None
-    """The client's connections, or None if they are no longer retained."""
+    """Details of the client's connections, or None if these details have been discarded."""
 
 
 COLUMNS: Final[tuple[Column[ClientRow], ...]] = (

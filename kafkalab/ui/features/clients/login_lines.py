@@ -1,4 +1,4 @@
-"""Shows the client config for connecting to a secure cluster, by language and user."""
+"""Shows the client config needed to connect to a secure cluster, for the selected programming language and user."""
 
 from __future__ import annotations
 

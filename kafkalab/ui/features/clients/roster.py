@@ -46,7 +46,7 @@ class Roster(QObject):
 
     @property
     def application(self) -> Application | None:
-        """The most recently selected application, falling back to the first application by name."""
+        """The most recently selected application. Defaults to the first application in alphabetical order."""
         applications = self._context.cluster.applications
         if not self._follows or not applications:
             return None
@@ -54,7 +54,7 @@ class Roster(QObject):
 
     @property
     def clients(self) -> list[ClientEntry]:
-        """The application's clients, or all clients if there is no application."""
+        """The clients that belong to the selected application, or all clients if no application is selected."""
         application = self.application
         return [entry for key, entry in self.entries.items() if application is None or key.application == application.name]
 

@@ -107,7 +107,7 @@ class SummaryCard(QFrame):
         self._lines: list[str] = []
         self._is_expanded = False
         self.text = label("", selectable=True, wrap=True)
-        # Keep a long name without spaces from widening the window.
+        # Prevent a long name that cannot be wrapped from making the window wider.
         self.text.setMinimumWidth(1)
         self.more = LinkLabel("")
         self.more.clicked.connect(self._toggle)

@@ -44,8 +44,8 @@ _NEED_NODES: Final = (
     "registry.port",
 )
 _CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
-"""The name prefixes of the UI actions that are disabled on a read-only cluster. Each UI feature also enforces read-only mode, and the
-cluster host rejects all commands in this mode.
+"""UI actions whose names start with one of these prefixes are disabled when the cluster is read-only. As additional safeguards, each UI
+feature checks for read-only mode, and the cluster host rejects all commands.
 """
 
 

@@ -1,4 +1,4 @@
-"""The dialog that shows what KafkaLab would start for a Docker Compose file."""
+"""The dialog that previews the cluster that KafkaLab would create from a Docker Compose file."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from kafkalab.ui.widgets.form import FormDialog
 
 
 class ComposeForm(FormDialog):
-    """Reads a Compose file in the background and shows the report. The dialog's result is the cluster to open."""
+    """Reads a Compose file in the background and shows a report on its contents. The dialog returns the cluster to open."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, path: Path) -> None:
         note = tr("KafkaLab runs these services itself, without Docker. Stop their containers first, so that their ports are free.")

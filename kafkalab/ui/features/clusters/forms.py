@@ -59,7 +59,7 @@ def _checked_name(text: str, taken: Collection[str]) -> str:
 
 
 class NewClusterForm(_LibraryForm):
-    """Creates a saved cluster. The result is the new entry."""
+    """The dialog for creating a cluster. It returns the new entry in the saved cluster list."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], preset: str) -> None:
         super().__init__(parent, jobs, switcher, tr("New cluster"), tr("Create and open"))
@@ -185,7 +185,7 @@ class AttachForm(_LibraryForm):
 
 
 class RenameForm(_LibraryForm):
-    """Renames a saved cluster. The result is the updated entry."""
+    """The dialog for renaming a saved cluster. It returns the cluster's updated entry."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], entry: SavedCluster) -> None:
         super().__init__(parent, jobs, switcher, tr("Rename cluster"), tr("Rename"), tr("The data directory is not renamed or moved."))
@@ -236,7 +236,7 @@ class DuplicateForm(_LibraryForm):
 
 
 class DeleteForm(_LibraryForm):
-    """Deletes a cluster. The result is True if the directory was kept because it contains other files."""
+    """The dialog for deleting a cluster. It returns True if the cluster's directory was left in place because it contains other files."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, row: Listed) -> None:
         super().__init__(parent, jobs, switcher, tr("Delete cluster"), tr("Delete"))

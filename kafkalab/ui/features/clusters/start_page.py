@@ -1,4 +1,4 @@
-"""The start page: presets for a new cluster, and the saved clusters with their actions."""
+"""The start page, where the user can create a cluster from a preset and manage saved clusters."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class _Card(QPushButton):
 
 
 class StartPage(FormDialog):
-    """The start page. The open cluster keeps running unless another local cluster replaces it."""
+    """The start page. The current cluster keeps running until the user switches to another local cluster."""
 
     def __init__(self, context: WindowContext, switcher: Switcher) -> None:
         super().__init__(context.window, tr("Clusters"), tr("Open cluster"))
@@ -162,7 +162,7 @@ class StartPage(FormDialog):
         dialog.open()
 
     def open_compose_file(self, path: Path) -> None:
-        """Show what a Compose file would start, and let the user start it."""
+        """Preview the cluster defined in a Compose file, and let the user start it."""
 
         def start(entry: SavedCluster) -> None:
             if entry.key == self._switcher.current.key:
@@ -178,8 +178,8 @@ class StartPage(FormDialog):
             self._open(row.entry)
 
     def _open(self, entry: SavedCluster) -> None:
-        # The cluster list may be out of date, so check the chosen cluster again. This avoids stopping the current cluster when the chosen
-        # cluster cannot start.
+        # Check the chosen cluster again, because the list may be out of date. Otherwise, the app could stop the current cluster and then
+        # fail to start the new one.
         self._jobs.start(lambda _: self._switcher.look_at(entry), owner=self, on_result=self._open_if_free)
 
     def _open_if_free(self, row: Listed) -> None:

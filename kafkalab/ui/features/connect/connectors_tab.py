@@ -177,7 +177,7 @@ class ConnectorsTab(StageView):
         ]
 
     def _show_trace(self, chosen: Connector) -> None:
-        """Show the selected row's stack trace, falling back to the connector's first stack trace."""
+        """Show the stack trace for the selected row. If that row has none, show the first stack trace available for the connector."""
         statuses = [*(row.status for row in filter(None, [self._current()])), *(status for _, status in chosen.failures)]
         trace = next((status.trace for status in statuses if status.trace), "")
         self.segments.button(_TRACE).setEnabled(bool(trace))

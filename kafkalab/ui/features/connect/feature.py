@@ -1,4 +1,4 @@
-"""Adds the Kafka Connect page, and shows connectors in the sidebar, in Flow and on the map."""
+"""Adds the Kafka Connect page, and shows connectors in the sidebar, the Flow tab and the cluster map."""
 
 from __future__ import annotations
 

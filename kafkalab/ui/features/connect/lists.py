@@ -22,7 +22,7 @@ from kafkalab.ui.widgets.basic import EmptyState
 
 
 class WorkersTab(TablePanel[ConnectWorker]):
-    """Lists the group's workers with their reachability and assignments."""
+    """Lists the workers in a Connect group, showing whether each worker is reachable and what is assigned to it."""
 
     def __init__(self, context: WindowContext, watch: ConnectWatch) -> None:
         self._watch = watch

@@ -63,12 +63,12 @@ class ConnectWatch(QObject):
 
     @property
     def state(self) -> ConnectState | None:
-        """The state of the selected worker group. Defaults to the first group in name order."""
+        """The state of the selected worker group. The first group in alphabetical order is selected by default."""
         return self.states.get(self._group_id) or self.states.get(min(self.states, default=""))
 
     @property
     def connector(self) -> Connector | None:
-        """The selected connector. Defaults to the first connector in name order."""
+        """The selected connector. Defaults to the first connector in alphabetical order."""
         connectors = {} if self.state is None else self.state.connectors
         return connectors.get(self._name) or next(iter(connectors.values()), None)
 

@@ -29,8 +29,8 @@ _ORPHANED: Final = Sign("▲", translatable("worker unavailable"), Tone.WARN)
 
 
 def status_sign(status: RunStatus, state: ConnectState) -> Sign:
-    """Return the status indicator for a connector or task. If the status is active but the worker has left the group, a different indicator
-    is used. Such a status may be stale, because a killed worker cannot update it.
+    """Return the status indicator for a connector or task. A killed worker cannot update the status, so RUNNING, PAUSED and RESTARTING may
+    be stale once the worker has left the group. That case has its own indicator.
     """
     if status.state in ("RUNNING", "PAUSED", "RESTARTING") and all(worker.worker_id != status.worker_id for worker in state.workers):
         return _ORPHANED

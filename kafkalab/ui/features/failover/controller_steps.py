@@ -27,8 +27,8 @@ class FailoverStep(NamedTuple):
 
 
 def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[FailoverStep]]:
-    """Return the headline and steps of the last controller failover that started by ``until_ms``. The list is empty if there was no
-    failover.
+    """Return a headline and a list of steps for the most recent controller failover that started at or before ``until_ms``. The list is
+    empty if there was no failover.
     """
     bands = [band for band in cluster.failover.controller if band.start_ms <= until_ms]
     former = next((band for band in reversed(bands[:-1]) if not band.is_gap), None)
@@ -47,7 +47,8 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
     )
     done = [at for at, (_, event, _) in enumerate(told) if event is not None]
     began_ms = last_ms = min([former.end_ms, *(event.at_ms for _, event, _ in told if event is not None)])
-    # Detect a migration. KRaft then takes over from the last ZooKeeper-mode controller, so no broker is elected as the next controller.
+    # Check whether the cluster was migrated to KRaft. In that case, the KRaft quorum replaces the last ZooKeeper-mode controller, and no
+    # broker is elected to succeed it.
     is_migrated = former in cluster.failover.controller[-2:] and cluster.failover.controller[-1].end_ms >= 0 and won is None
     steps = []
     for at, (title, event, detail) in enumerate(told):

@@ -55,7 +55,7 @@ class Rest:
 def affected_first(
     history: FailoverHistory, partitions: Sequence[TopicPartition], since_ms: float, until_ms: float, chosen: TopicPartition | None = None
 ) -> tuple[list[TopicPartition], list[Rest]]:
-    """Split partitions by whether their leader changed in a time range.
+    """Divide the partitions into two groups, depending on whether their leader changed during the given time range.
 
     The first result lists the partitions whose leader changed, starting with the partition that was without a leader the longest. The
     second result groups the other partitions by leader. If no leader changed, all partitions are returned in their original order.

@@ -1,8 +1,8 @@
 """The failover view, which shows leadership over time. The quorum and each partition have a row. Within a row, a colored band marks each
 leader's term. In ZooKeeper mode, rows for the ensemble and the controller replace the quorum row.
 
-A period without a leader starts when the leader's node goes down. If there is not enough room for all partitions, only the partitions that
-lost their leader get their own rows. The other partitions are grouped by leader.
+The time without a leader is measured from the moment the leader's node goes down. If there is not enough room for all partitions, only
+those that lost their leader get their own rows. The rest are grouped by leader.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ LABELS_SHARE: Final = 0.3
 TOP: Final = 54.0
 AXIS_HEIGHT: Final = 34.0
 STEPS_FROM: Final = 300
-"""The minimum view height for showing the steps of a controller failover."""
+"""The steps of a controller failover are shown only if the view is at least this tall."""
 ARRANGED_EVERY_MS: Final = 1_000.0
 """How long the row arrangement is cached. Recomputing it per frame would take longer than painting."""
 ROOMY: Final = (30.0, 50.0)  # band height, row pitch
@@ -53,7 +53,7 @@ DENSE: Final = (18.0, 22.0)
 SMALL_BELOW: Final = 36.0
 """Use a small font if the row spacing is less than this."""
 TROUBLE_AT: Final = 0.25
-"""The position on the time axis at which :meth:`FailoverView.show_trouble` puts the start of the incident."""
+"""Where :meth:`FailoverView.show_trouble` places the start of an incident, as a fraction of the time axis width."""
 TICKS_S: Final = (0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300)
 TICK_WIDTH_MIN: Final = 96.0
 LABEL_WIDTH_MIN: Final = 40.0
@@ -75,7 +75,7 @@ class FailoverView(TimeView):
         self._rests: list[Rest] = []  # the remaining partitions, grouped by leader
         self._arranged_for: object = None
         self._shows_all = False
-        self._reveals: TopicPartition | None = None  # scrolled into view on the next redraw
+        self._reveals: TopicPartition | None = None  # the partition to scroll into view on the next redraw
         self._dense = False
         self._pitch = ROOMY[1]
         self._elected: list[tuple[QRectF, Moment, str]] = []  # visible bands that started with an election, and their text color
@@ -232,7 +232,7 @@ class FailoverView(TimeView):
         self._draw_links(painter, 23 + text_width(title, title_font) + 20, right - width - 16)
 
     def _draw_links(self, painter: QPainter, left: float, right: float) -> None:
-        """Draw as many time navigation links as fit."""
+        """Draw the links for navigating the time axis, omitting any that do not fit."""
         font = ui_font(tokens.FONT_SECONDARY_PX)
         links = [(tr("Latest incident"), "latest")] if self._incident_times() else []
         if self._rests:
@@ -270,7 +270,9 @@ class FailoverView(TimeView):
                 super()._act(action)
 
     def _gap_words(self) -> tuple[str, bool]:
-        """Return a description of the worst interruption in the visible time range, and whether any interruption occurred."""
+        """Return a description of the worst outage in the visible time range, and a flag that indicates whether there was an outage at
+        all.
+        """
         gap, where = self._longest_gap()
         if where is not None:
             return tr("longest time without a leader: {span}").format(span=format_seconds(gap)), True
@@ -527,7 +529,9 @@ class FailoverView(TimeView):
     # --- facts ---------------------------------------------------------------------------------
 
     def facts(self) -> tuple[list[str], list[list[str]]]:
-        """Return the view as a table, with a row for each leadership period and each period in which acks=all writes were blocked."""
+        """Return the view's data as a table. There is one row for each leadership period, and one for each period in which acks=all writes
+        were blocked.
+        """
         now = self.model.now_ms
         rows: list[list[str]] = []
         everything = [(office.name, office.bands) for office in self.model.failover.offices()]

@@ -27,7 +27,7 @@ PADDING: Final = 9.0
 
 
 def draw_steps(painter: QPainter, area: QRectF, headline: str, steps: list[FailoverStep], theme: Theme) -> list[HitRegion]:
-    """Draw the steps and return the hit regions of the completed steps. Clicking a step explains its cause."""
+    """Draw the failover steps, and return a clickable area for each completed step. The user can click a step to see what caused it."""
     small, figures, strong = ui_font(tokens.FONT_SECONDARY_PX), mono_font(tokens.FONT_SECONDARY_PX), ui_font(semibold=True)
     if not steps:
         words = tr("The failover steps appear here when the controller changes.")

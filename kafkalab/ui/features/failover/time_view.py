@@ -1,6 +1,7 @@
-"""The base class of painted views with a draggable, zoomable time axis.
+"""Base class for custom-painted views with a time axis that can be dragged and zoomed.
 
-The right edge follows the current time until the user drags the axis back. Pressing Home or dragging to the end resumes following.
+The view scrolls automatically to keep the current time at its right edge. Dragging the axis back in time turns this off. Pressing Home or
+dragging to the end turns it on again.
 """
 
 from __future__ import annotations
@@ -49,17 +50,17 @@ class TimeView(PaintedView):
 
     @property
     def follows(self) -> bool:
-        """Whether the right edge follows the current time."""
+        """Whether the view scrolls automatically to keep up with the current time."""
         return self._end_ms < 0 or self.model.now_ms < self._end_ms
 
     def follow(self) -> None:
-        """Keep the right edge at the current time."""
+        """Scroll automatically, so that the current time stays at the right edge of the view."""
         self._end_ms = -1.0
         self._update_timer()
         self.invalidate()
 
     def set_span(self, span_ms: float) -> None:
-        """Set how much time the view shows."""
+        """Set the length of the visible time range."""
         self.span_ms = min(max(span_ms, SPAN_MIN_MS), SPAN_MAX_MS)
         self._update_timer()
         self.invalidate()
@@ -69,7 +70,7 @@ class TimeView(PaintedView):
         self.stop_at(-1.0 if end_ms >= self.model.now_ms else end_ms)
 
     def stop_at(self, end_ms: float) -> None:
-        """Follow the current time until ``end_ms`` reaches the right edge, and then stay there."""
+        """Keep scrolling automatically until ``end_ms`` reaches the right edge of the view, and then stop."""
         self._end_ms = end_ms
         self._update_timer()
         self.invalidate()
@@ -82,7 +83,7 @@ class TimeView(PaintedView):
         return self.model.now_ms if self.follows else self._end_ms
 
     def x_of(self, at_ms: float) -> float:
-        """The x coordinate of a time."""
+        """Convert a timestamp to an x coordinate."""
         share = (at_ms - (self.right_ms - self.span_ms)) / self.span_ms
         return self.labels_width + share * self.bands_width()
 
@@ -100,7 +101,7 @@ class TimeView(PaintedView):
             self._timer.stop()
 
     def showEvent(self, event: QShowEvent) -> None:
-        """Resume following the current time."""
+        """Resume automatic scrolling when the view is shown."""
         super().showEvent(event)
         self._update_timer()
         self.invalidate()
@@ -116,7 +117,7 @@ class TimeView(PaintedView):
         self._update_timer()
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint, and report the paint time."""
+        """Paint the view, and report how long painting took."""
         begun = perf_counter()
         super().paintEvent(event)
         self.painted.emit((perf_counter() - begun) * 1000)
@@ -159,7 +160,7 @@ class TimeView(PaintedView):
         super().mouseReleaseEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Handle keys: plus and minus zoom, Home resumes following the current time, and Page Up and Page Down scroll."""
+        """Handle key presses. Plus and minus zoom, Home resumes automatic scrolling, and Page Up and Page Down scroll the rows."""
         match event.key():
             case Qt.Key.Key_Plus | Qt.Key.Key_Equal:
                 self.set_span(self.span_ms * 0.8)

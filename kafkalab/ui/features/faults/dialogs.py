@@ -64,7 +64,7 @@ class LinkFaultDialog(ChangeDialog):
     """Asks for a link's endpoints and the fault's parameters.
 
     :param kind: one of ``isolate``, ``cut``, ``delay``, ``lose``, ``slow``.
-    :param b: the second endpoint. If None, "all other nodes" is preselected where available, and otherwise the first choice.
+    :param b: the second endpoint. If None, the dialog preselects "all other nodes", or the first option if that choice is not offered.
     """
 
     def __init__(self, context: WindowContext, kind: str, a: int, b: int | None = None) -> None:

@@ -1,5 +1,5 @@
-"""Adds the Faults menu. The menu's actions apply to the selected node, or prompt for a node. Faults that are started from the command
-palette or from a notice already specify a node.
+"""Adds the Faults menu. Its actions apply to the selected node, and prompt for a node if none is selected. Command palette entries and
+notice buttons already name their target node.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ MENU: Final = "Faults"
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
 _OWN_KINDS: Final = (LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE)
 _NODE_KINDS: Final = (*_OWN_KINDS, LinkKind.PARTITION, LinkKind.REPLICA)
-"""The kinds of selection that resolve to a node. In addition to nodes themselves, these are partitions (resolved to the leader) and
-replicas (resolved to the hosting broker).
+"""The kinds of selected item from which a target node can be derived. Selecting a node targets that node, selecting a partition targets its
+leader, and selecting a replica targets the broker that hosts it.
 """
 _VERBS: Final = {
     "kill": (translatable("Kill"), translatable("Kill {node}"), "Ctrl+Shift+K"),
@@ -199,7 +199,7 @@ class _Faults:
             dialog.open()
 
     def _subject(self) -> Link | None:
-        """Return the selected network link, or the node that the selection resolves to."""
+        """Return the target of a fault action: either the selected network link, or the node associated with the selected item."""
         link, node = self._context.selection.link, self._context.node
         return link if link is not None and link.kind is LinkKind.LINK else None if node is None else node.link
 
@@ -224,8 +224,8 @@ class _Faults:
     def _why_not_selected(self, command: str) -> str:
         if (node := self._context.node) is not None:
             return self._why_not(command, node)
-        # A partition or quorum without a leader does not identify a node. Do not prompt for a node in that case, because the choices would
-        # be unrelated to the selection.
+        # If the selected partition or quorum has no leader, there is no node to target. Do not prompt for one, because the choices would be
+        # unrelated to the selection.
         link = self._context.selection.link
         may_ask = (link is None or link.kind not in _NODE_KINDS) and self._eligible_nodes(command)
         return "" if may_ask else tr("Select a broker, a controller or a partition first.")

@@ -17,7 +17,9 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 
 PAIRS_OFFERED_MAX: Final = 8
-"""Above this node count, the palette does not list individual links, because there would be hundreds of entries."""
+"""If the cluster has more nodes than this, the command palette omits the entries for individual network links, because there would be
+hundreds.
+"""
 
 
 def _isolations(cluster: ClusterModel, node_id: int) -> list[Call | Several]:
@@ -49,7 +51,7 @@ def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Call
         ),
     ):
         ids = [node.node_id for node in nodes if node.node_id != node_id]
-        # Skip a role that covers only one node or all other nodes, because an equivalent entry already exists.
+        # Skip this role if only one of the other nodes has it, or if all of them do. Both cases already have their own menu entries.
         if 1 < len(ids) < len(cluster.nodes) - 1:
             name, words = from_others if len(ids) < len(nodes) else from_all
             code = f"for node in {ids}: lab.isolate({node_id}, node)"
@@ -85,6 +87,7 @@ def add_isolations(context: WindowContext, menu: QMenu, link: Link) -> None:
         if link_of(isolation).other_id >= 0 and not separated and not isinstance(isolation, Several):
             choices.addSeparator()
             separated = True
-        # Strip the submenu title from the start of the text. In languages with a different word order, the full sentence is shown.
+        # Avoid repeating the submenu's title at the start of each entry. If a translation does not start with that title, the entry keeps
+        # its full text.
         text = tr_message(isolation.text(context.cluster.node_name)).removeprefix(f"{choices.title()} ")
         choices.addAction(text, partial(context.gateway.do, isolation)).setToolTip(visible_lines(f"{PYTHON_PREFIX}{isolation.python}"))

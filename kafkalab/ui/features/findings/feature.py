@@ -78,13 +78,14 @@ def install(context: WindowContext) -> None:
     def diagnose(link: Link) -> Diagnosis | None:
         if link.name not in (REQUESTS, FINDINGS):
             return None
-        # If the request list shows the evidence for a finding, display that finding instead of findings about other clients.
+        # If the request list is showing the requests that triggered a finding, display that finding instead of findings about other
+        # clients.
         first = [finding for finding in cluster.findings if link.name == REQUESTS and finding.key in proven]
         return combine_diagnoses(*map(Diagnosis.of_finding, first or [finding for finding in standing(cluster) if finding.is_warning]))
 
     def diagnose_cluster(_: Link) -> Diagnosis | None:
-        # Show hints only on the config and details tabs. Otherwise, a hint about a default config would stay above the diagrams
-        # permanently.
+        # Show informational findings only on the config and details tabs. Otherwise, advice about a default config value would be displayed
+        # above the diagrams all the time.
         shows_hints = context.stage.current == CLUSTER and context.stage.tab.key in ("settings", "details")
         findings = (finding for finding in of_application(cluster, "") if finding.is_warning or shows_hints)
         return combine_diagnoses(*map(Diagnosis.of_finding, findings))

@@ -33,12 +33,12 @@ FOLLOW: Final = "flow.follow"
 STATUS_WIDTH: Final = 104
 CHIP_WIDTH: Final = 35
 NARROW_WIDTH: Final = 420
-"""Cards below this width abbreviate their partition titles, to leave room for records."""
+"""Cards narrower than this use abbreviated partition titles, to leave room for the records."""
 CELL_GAP: Final = 4
 CELL_WIDTH_MIN, CELL_WIDTH_MAX = 56, 120
 CELLS_WITH_VALUES_MIN: Final = 3
-"""A cell shows its key and value on one line only if a row can hold at least this many such cells. For a compact row, the minimum is two
-cells.
+"""A record's key and value are shown side by side only if at least this many records would then fit in a row. Compact rows need room for
+only two.
 """
 TWO_LINE_HEIGHT_MIN, TWO_LINE_HEIGHT_MAX = 24, 30
 """The height of a cell that shows the value below the key."""
@@ -143,8 +143,8 @@ class BrokerCards:
             self._drawing.targets.append(Target(box, link, f"{tr('broker {id}').format(id=follower.node_id)} · {follower.status}"))
 
     def _add_cells(self, row: ReplicaRow, line: Box, link: Link) -> None:
-        # Show missing records only for a replica that is offline or outside the ISR. A healthy follower lags briefly after each write, and
-        # showing that lag would make the row flicker.
+        # Draw a gap for the records that a replica has not yet received, but only if the replica is offline or out of sync. Even a healthy
+        # follower lags briefly after each write, so drawing its gap would make the row flicker.
         has_gap = row.lag > 0 and (row.is_offline or not row.in_isr)
         gap_slots = min(1 if self._step > 90 else 2, self._slots, row.lag) if has_gap else 0
         rate_slots = min(self._slots, 1) if row.rate else 0

@@ -18,7 +18,7 @@ SEPARATE_MAX: Final = 48
 """The maximum number of topics that are drawn as individual nodes. The same limit applies separately to applications."""
 BUNDLES_MAX: Final = 12
 TROUBLED_MAX: Final = 4
-"""When similar nodes are merged, up to this many topics with a problem remain separate. The same limit applies to applications."""
+"""The maximum number of unhealthy topics that keep their own node when similar nodes are merged. The same limit applies to applications."""
 
 
 def bundled(graph: ProjectGraph) -> ProjectGraph:

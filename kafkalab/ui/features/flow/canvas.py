@@ -125,13 +125,14 @@ class Canvas(ZoomablePicture):
             in_place = self.regions.at(before.rect.center())
             if self._focus is None or (in_place is not None and (in_place.link, in_place.action) == (before.link, before.action)):
                 self._focus = in_place
-            # A node in a cycle is drawn twice, and only the description distinguishes the two copies.
+            # A graph node that is part of a cycle is drawn twice. Compare the descriptions to find the copy that had the focus, because
+            # nothing else tells the copies apart.
             if self._focus is not None and self._focus.name != before.name:
                 copies = (region for region in self.regions if (region.link, region.name) == (before.link, before.name))
                 self._focus = next((region for region in copies if region.action == self._focus.action), self._focus)
 
     def _rings(self) -> tuple[QRectF | None, QRectF | None]:
-        """Return the areas of the hovered button and of the target that has keyboard focus."""
+        """Return the rectangles of the button under the mouse and the item with keyboard focus."""
         hover, focus = self._hover, self._focus
         uses_keyboard = self.hasFocus() and focus is not None and self._uses_keyboard
         return (

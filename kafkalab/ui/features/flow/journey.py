@@ -23,7 +23,7 @@ from kafkalab.ui.model.log_view.lanes import cell_words, text_of
 from kafkalab.ui.theme.formats import format_lag_time, format_ms
 
 STEP_MS: Final = 1_400.0
-"""The duration of each step in a slow replay."""
+"""The duration of each step in a slow-motion replay."""
 _REJECTED_BEFORE_APPEND: Final = ("NOT_ENOUGH_REPLICAS", "UNKNOWN_TOPIC_OR_PARTITION", "OUT_OF_ORDER_SEQUENCE_NUMBER")
 
 
@@ -31,7 +31,7 @@ class Step(NamedTuple):
     title: str
     is_done: bool = False
     details: tuple[str, ...] = ()
-    marks: tuple[Mark, ...] = ()  # markers to animate in a replay; times not set yet
+    marks: tuple[Mark, ...] = ()  # the markers to animate during a replay; their start times are set later
 
 
 class Journey(NamedTuple):
@@ -81,7 +81,7 @@ class JourneyBuilder:
         self._label = label_of(record, offset)
 
     def build(self, groups: Sequence[ConsumerGroup], *, is_lost: bool) -> Journey:
-        """Build the record's steps, from the send to the offset commit.
+        """Build the list of steps that the record goes through, from being sent to having its offset committed.
 
         :param is_lost: whether log truncation removed the record. If so, the partition's current offsets no longer describe this record.
         """
@@ -140,7 +140,8 @@ class JourneyBuilder:
         )
         if not copies:
             return Step(step.title, False, (tr("not yet") if len(partition.replicas) > 1 else tr("no followers"),))
-        # These brokers have the record now. A follower that was out of the ISR may have received it long after the acknowledgment.
+        # List the brokers that have the record now, not those that had it when the write was acknowledged. An out-of-sync follower may have
+        # received it much later.
         details = [tr("now on {nodes}").format(nodes=party_list(copies, self._cluster.node_name))]
         is_done = offset < partition.high_watermark
         if is_done and write is not None and write.acks < 0 and write.acknowledged_ms and write.completed_ms:

@@ -55,8 +55,8 @@ class _StepLine(QWidget):
 
 
 class JourneyPanel(QFrame):
-    """Shows the steps of the record that the user is tracing. Until a record is selected, the panel shows placeholder steps, so that the
-    diagram does not move when the user clicks a record.
+    """Shows the progress of the record being traced. Placeholder steps are shown until a record is selected, so that selecting one does not
+    shift the diagram.
     """
 
     def __init__(self) -> None:

@@ -76,8 +76,8 @@ def marks_of(transfers: Transfers, groups: Sequence[ConsumerGroup], cluster: Clu
         routes = [Route("read", read.partition, read.node_id, consumer.key) for consumer in consumers_of(read, groups, cluster)]
         if not routes or not read.checksums:
             continue
-        # The fetch may match several consumers. Each consumer fetches these records once, so pick a consumer that has not received them
-        # yet.
+        # The Fetch request could have come from any of several consumers. Each consumer fetches these records only once, so pick one that
+        # has not received them yet.
         route = next((route for route in routes if (route, read.offsets) not in delivered), routes[0])
         delivered.add((route, read.offsets))
         batch, checksum = read.checksums[-1]
@@ -108,7 +108,7 @@ def place_dots(routes: Sequence[Route], drawing: Drawing, now_ms: float) -> list
     for route in routes:
         arrow = drawing.arrows[route]
         radius = arrow.thickness / 2 + 2
-        # Offset the phase for each partition, so that the dots on neighboring arrows do not overlap.
+        # Stagger the animation by partition, so that the dots on neighboring arrows do not overlap.
         phase = now_ms / DOT_PERIOD_MS + route.partition * 0.38
         for index in range(count):
             x, y = arrow.point_at((phase + index / count) % 1)

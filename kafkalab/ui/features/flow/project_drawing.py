@@ -57,7 +57,8 @@ class ProjectDrawing:
         self._leaving = Counter(chain[0] for chain in placement.chains.values())
         self._arriving = Counter(chain[1] for chain in placement.chains.values())
         self._labels: list[Box] = []
-        self._lit_curves: defaultdict[float, list[tuple[EdgeId, Arrow]]] = defaultdict(list)  # keyed by the x coordinate of their start
+        # Keyed by the x coordinate at which each curve starts.
+        self._lit_curves: defaultdict[float, list[tuple[EdgeId, Arrow]]] = defaultdict(list)
         self.boxes = self._connected_boxes(width)
         self.boxes |= self._unconnected_boxes(width)
         right = max((box.right for box in self.boxes.values()), default=0)
@@ -162,7 +163,8 @@ class ProjectDrawing:
             y = first_segment.point_at(share)[1]
             return any(abs(curve.point_at(share)[1] - y) < LABEL_CLEARANCE for curve in others)
 
-        # A label on top of several arrows could belong to any of them. Use such a position only for a label that must not be omitted.
+        # A label that overlaps several arrows is ambiguous. Allow such an overlap only if the edge is highlighted or has a problem, and
+        # otherwise omit the label.
         shares = sorted((preferred, *_LABEL_POSITIONS), key=covers_another_arrow)
         for share in shares if is_troubled or self._pointed in edge else filterfalse(covers_another_arrow, shares):
             x, y = first_segment.point_at(share)

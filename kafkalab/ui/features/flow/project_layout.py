@@ -84,7 +84,8 @@ def place(graph: ProjectGraph, previous: Placement) -> Placement:
 def _back_edges(edges: list[EdgeId]) -> set[EdgeId]:
     """Return the back edges of a depth-first search that starts at the graph's sources.
 
-    A cycle without a source starts at the application that most resembles one, such as the orchestrator of a saga.
+    If a cycle cannot be reached from any source, the search starts at the application in the cycle that looks most like a source, such as a
+    saga orchestrator.
     """
     successors: defaultdict[NodeId, list[NodeId]] = defaultdict(list)
     for start, end in edges:
@@ -124,7 +125,7 @@ def _assign_columns(edges: list[EdgeId], repeated: set[EdgeId]) -> Placement:
 
 
 def _free_center(slot: Slot, layer: list[Slot], neighbors: list[Slot], centers: dict[Slot, float], gap: float) -> float:
-    """Return the free position in a layer that is closest to the slot's neighbors."""
+    """Find the unoccupied position in a column that is closest to the items that ``slot`` is connected to."""
     near = [centers[neighbor] for neighbor in neighbors if neighbor in centers]
     wanted = sum(near) // len(near) if near else 0
     taken = [(centers[other], (slot.height + other.height) / 2 + gap) for other in layer if other in centers]

@@ -40,7 +40,7 @@ class ProjectNode(NamedTuple):
     tone: Tone = Tone.WARN  # the severity of the problem
     is_active: bool = True  # False for an idle topic, an application that has exited, or a group without members
     members: frozenset[NodeId] = frozenset()  # the nodes that were merged into this node
-    link: Link | None = None  # the page that a click opens, if it is not the page of the topic, application or group
+    link: Link | None = None  # overrides the page that opens when the node is clicked
 
 
 class Traffic(NamedTuple):
@@ -123,7 +123,7 @@ def _namespace(names: Sequence[str]) -> str:
 
 
 def _framework_topics(cluster: ClusterModel) -> set[str]:
-    """Return the topics in which Streams applications and Connect workers store their own state."""
+    """Return the topics that Streams applications and Connect workers use to store internal state."""
     streams_prefixes = tuple(f"{name}-" for name in cluster.streams.by_id)
     found = {name for name in cluster.topics if name.startswith(streams_prefixes) and name.endswith(("-changelog", "-repartition"))}
     for application in cluster.applications.values():
@@ -141,7 +141,7 @@ def project_graph(cluster: ClusterModel, connectors: Mapping[str, ConnectorSign]
     # On an external cluster, show groups instead of applications. Clients there can be identified only by client id, which unrelated
     # applications often share.
     applications = [] if cluster.attachment else list(cluster.applications.values())
-    # Leave out the form that sends single records. Each send would otherwise add a node and rearrange the graph.
+    # Exclude the producer that the UI uses to send individual records. Otherwise, each send would add a node and rearrange the graph.
     applications = [application for application in applications if application.name != USER]
     for application in applications:
         _add_application(graph, cluster, application, topics, [finding for finding in warnings if finding.application == application.name])
@@ -270,7 +270,7 @@ def _group_kind(cluster: ClusterModel, group: Group) -> _GroupKind:
 
 
 def _behind_ms(cluster: ClusterModel, groups: Iterable[Group]) -> dict[str, float]:
-    """Return the highest time lag for each topic on which at least one of the groups is lagging."""
+    """Return each topic's highest time lag across the given groups. Topics on which no group exceeds its lag threshold are omitted."""
     found: dict[str, float] = {}
     for group in groups:
         limit_ms = _group_kind(cluster, group).behind_ms

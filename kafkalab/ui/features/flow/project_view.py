@@ -24,8 +24,8 @@ from kafkalab.ui.widgets.zoomable import FITTED_MIN, SCALE_MIN
 REFRESH_MS: Final = 1_000
 """The update interval for rates and lag."""
 SETTLE_MS: Final = 10_000
-"""After the graph has grown and been rearranged, any change within this period triggers another rearrangement. This is needed because a
-project's clients connect over several seconds during startup.
+"""For this long after a growing graph has been rearranged, every further change rearranges it again. This allows for the several seconds
+that a project's clients take to connect at startup.
 """
 SMALL_PROJECT_TOPICS: Final = 8
 """If the graph has at most this many topics, idle topics are shown too."""
@@ -44,7 +44,7 @@ class ProjectView(Canvas):
         self.opened_bundle: ProjectNode | None = None
         self.shows_idle = False
         self.idle_count = 0
-        """The number of topics that ``shows_idle`` shows or hides."""
+        """The number of idle topics, whose visibility is controlled by ``shows_idle``."""
         self._context = context
         self._placement = Placement()
         self._drawn: object = None
@@ -88,7 +88,7 @@ class ProjectView(Canvas):
     def apply_change(self, change: ChangeSet) -> None:
         if change.touches(Part.APPLICATIONS, Part.TOPICS, Part.PARTITIONS, Part.FINDINGS):
             self._due_ms = 0.0
-        # Refresh only when a new rate sample arrives. A burst of changes, such as the creation of many topics, then causes only one
+        # Refresh only when the traffic rates are updated. This way, a burst of changes, such as creating many topics, causes a single
         # refresh.
         if Part.RATES in change and self.model.now_ms >= self._due_ms:
             self.refresh()
@@ -106,7 +106,7 @@ class ProjectView(Canvas):
             graph = graph.only(graph.nodes.keys() - idle)
         self.graph = bundled(graph)
         if len(self.model.topics) <= 2 * SEPARATE_MAX and any(traffic.shows_lag for traffic in self.graph.edges.values()):
-            # Refresh again when the next rate sample arrives, so that the lag shown here matches the lag in the sidebar.
+            # Refresh again on the next traffic rate update, so that the lag shown here matches the lag in the sidebar.
             self._due_ms = 0.0
         if self.graph.edges.keys() != self._placement.chains.keys():
             self._place()

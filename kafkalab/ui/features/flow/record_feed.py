@@ -43,7 +43,7 @@ class LogRange(NamedTuple):
 class Query(NamedTuple):
     topic: str
     topic_id: str
-    until_ms: float  # infinite while the app is live
+    until_ms: float  # infinity in the live view
     missing: frozenset[LogRange]
     followed: tuple[int, int] | None
     activity: object  # A value that changes between queries whenever clients may have sent new requests.
@@ -77,7 +77,8 @@ class RecordFeed(QObject):
 
     def request(self, query: Query) -> None:
         if query != self._query:
-            # Read twice after each change, because a node may report a request's effect before it reports the request itself.
+            # Read the captured requests twice after each change, because a node may report a change before it reports the request that
+            # caused it.
             self._query, self._reads_left = query, 2
             self._schedule()
 

@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 
 
 class Route(NamedTuple):
-    """An arrow to or from a partition's leader."""
+    """An arrow in the topic diagram that starts or ends at a partition leader."""
 
     kind: Literal["write", "replicate", "read"]
     partition: int

@@ -55,12 +55,13 @@ class SendForm(QWidget):
         return bool(self.key.text() or self.value.text())
 
     def set_refusal(self, reason: str) -> None:
-        """Disable the form if ``reason`` is set. ``reason`` explains why commands cannot run at the moment."""
+        """Disable the form and give ``reason`` as the explanation. An empty ``reason`` enables the form again."""
         self.setEnabled(not reason)
         self.setToolTip(visible_lines(reason))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        # Only Escape may reach the diagram. Return would also press the diagram's focused button, which can be Kill.
+        # Do not propagate any key except Escape to the diagram. Otherwise, Return would also activate the diagram's focused button, which
+        # could be the Kill button.
         if event.key() == Qt.Key.Key_Escape:
             event.ignore()
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):

@@ -64,7 +64,7 @@ class Box(NamedTuple):
         return Box(self.x + dx, self.y + dy, self.width - 2 * dx, self.height - 2 * dy)
 
     def line(self, center_y: float, height: float = 18) -> Box:
-        """Return a strip of the same width that is centered on ``center_y``."""
+        """Return a box for one line of text. It is as wide as this box and vertically centered on ``center_y``."""
         return Box(self.x, round(center_y - height / 2), self.width, height)
 
     def between(self, left: float, right: float) -> Box:
@@ -89,19 +89,19 @@ class Text(NamedTuple):
     font: Font = BODY
     color: str = "text"
     align: Literal["left", "center", "right"] = "left"
-    is_name: bool = False  # names are shortened in the middle
+    is_name: bool = False  # if True, long text is elided in the middle
     opacity: float = 1.0
 
 
 class Arrow(NamedTuple):
-    """A curve that passes horizontally through each of its points."""
+    """A curved arrow whose tangent is horizontal at each of its points."""
 
     points: tuple[Point, ...]
     color: str
     thickness: float = 1.3
     is_dashed: bool = False
     opacity: float = 1.0
-    bulge: float = 0.0  # leftward curve of an arrow whose ends are vertically aligned
+    bulge: float = 0.0  # how far the arrow bows to the left when one end is directly above the other
 
     @property
     def box(self) -> Box:
@@ -117,7 +117,7 @@ class Arrow(NamedTuple):
         return (x, y), (bend, y), (bend, to_y), (to_x, to_y)
 
     def point_at(self, share: float) -> Point:
-        """Return a point on the curve, from 0 (the start) to 1 (the end)."""
+        """Return the point at the given fraction of the way along the curve, where 0 is the start and 1 is the end."""
         position = share * (len(self.points) - 1)
         index = min(int(position), len(self.points) - 2)
         done = position - index
@@ -141,7 +141,7 @@ class Target(NamedTuple):
 
 @dataclass(slots=True)
 class Drawing:
-    """A diagram's shapes from back to front."""
+    """The shapes that make up a diagram, ordered from back to front."""
 
     width: float = 0
     height: float = 0

@@ -37,7 +37,7 @@ class Producer(NamedTuple):
 
 
 class Consumer(NamedTuple):
-    key: tuple[str, str]  # (group id, member id), or ("", client key) without a group
+    key: tuple[str, str]  # (group id, member id), or ("", client key) for a consumer that is not in a group
     name: str
     application: str
     client_id: str
@@ -52,7 +52,7 @@ class Consumer(NamedTuple):
 class ConsumerGroup(NamedTuple):
     group_id: str  # empty for the consumers that are not in a group
     title: str
-    lag: int  # in this topic; -1 if no offset is committed
+    lag: int  # the group's lag on this topic, or -1 if no offset is committed
     note: str
     tone: Tone
     members: tuple[Consumer, ...]
@@ -95,7 +95,9 @@ def producers_of(cluster: ClusterModel, topic: str, writes: Sequence[Write]) -> 
 
 
 def groups_of(cluster: ClusterModel, topic: str) -> tuple[ConsumerGroup, ...]:
-    """Describe the groups that have assignments or offsets in a topic, followed by the consumers that read it without a group."""
+    """Describe the groups that have assigned partitions or committed offsets for a topic. Consumers that read the topic without joining a
+    group are listed last.
+    """
     reading = [connection for connection in _client_connections(cluster) if any(name == topic for name, _ in connection.level.reads)]
     groups = []
     for _, group in sorted(cluster.groups.items()):
@@ -174,8 +176,8 @@ def _standalone_consumers(cluster: ClusterModel, topic: str, reading: Sequence[C
     by_client: defaultdict[str, list[Connection]] = defaultdict(list)
     for connection in reading:
         if connection.reads_for and cluster.now_ms - connection.fetched_at_ms >= READ_IDLE_MS:
-            # Skip idle connections of former group members. A consumer may stay connected after leaving its group, and its connection still
-            # lists the partitions of its last fetch.
+            # Skip idle connections from former group members. A consumer may stay connected after leaving its group, and would still appear
+            # to be reading the partitions that it last fetched.
             continue
         if (client := cluster.clients.get(connection.client_key)) is not None:
             group = cluster.groups.get(client.group_id) if client.kind == "group" else None

@@ -183,7 +183,8 @@ class TopicLayout:
                 for index, row in enumerate(owned):
                     box = self._box_of(row)
                     points = (box.right, fan(box, group_index, len(groups), 5)), (card.x, fan(card, index, len(owned), 12))
-                    # The arrows of neighboring groups cross each other, so every second group is drawn lighter.
+                    # Draw every other group's arrows in a lighter shade, so that they can be told apart where they cross a neighboring
+                    # group's arrows.
                     arrow = Arrow(points, "ok", opacity=0.55 if group_index % 2 else 1.0)
                     rate = row.rate if row.node_id in member.busy_nodes else 0
                     self._connect(Route("read", row.partition, row.node_id, member.key), arrow, member.link, rate)

@@ -25,7 +25,7 @@ from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, label
 from kafkalab.ui.widgets.boxes import hbox, vbox
 
 ROOMY_HEIGHT: Final = 500
-"""If the page is shorter than this, the panel of record steps is shown only while the user is tracing a record."""
+"""If the page is shorter than this, the record tracing panel is hidden until the user traces a record."""
 
 
 class TopicPage(QWidget):

@@ -58,7 +58,7 @@ class Broker(NamedTuple):
     title: str
     address: str
     sign: Sign
-    command: str  # "kill", "restart" or "resume"; empty in an attached cluster
+    command: str  # "kill", "restart" or "resume"; empty for an external cluster
     is_down: bool
     cut_from: frozenset[int]  # unreachable peers: node ids, or CLIENTS
     rows: tuple[ReplicaRow, ...]
@@ -80,7 +80,7 @@ class TopicScene(NamedTuple):
 
     @property
     def reachable_leaders(self) -> list[ReplicaRow]:
-        """The leaders that clients can reach, from top to bottom."""
+        """The partition leaders that clients can reach, in the order they appear in the diagram."""
         return [row for broker in self.brokers if CLIENTS not in broker.cut_from for row in broker.rows if row.is_leader]
 
     def table(self) -> tuple[list[str], list[list[str]]]:
@@ -153,7 +153,7 @@ def _broker(cluster: ClusterModel, node_id: int, rows: list[ReplicaRow]) -> Brok
     else:
         command = "resume" if node.state is NodeState.PAUSED else "kill"
     cut_from = _cut_from(cluster, node_id)
-    # If another node is isolated, mark only that node, and not each node that it cannot reach.
+    # When one node is isolated, all of its peers also lose a link. Show the fault only on the isolated node, not on its peers.
     is_cut_off = any(other == CLIENTS or len(_cut_from(cluster, other)) <= len(cut_from) for other in cut_from)
     sign = _LINK_CUT if is_cut_off and node.state is NodeState.IN_SERVICE else NODE_SIGNS[node.state]
     return Broker(node_id, node.title, node.address, sign, command, node.is_down, cut_from, tuple(rows))

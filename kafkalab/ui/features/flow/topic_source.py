@@ -22,7 +22,7 @@ from kafkalab.ui.model.log_view.records import log_of, main_replica
 from kafkalab.ui.shell.context import WindowContext
 
 READABLE_RATE_MAX: Final = 300
-"""Above this many records per second, keys change too fast to be read, so the live view does not load them."""
+"""Above this many records per second, the live view does not load record keys, because they would scroll past too quickly to read."""
 
 
 @dataclass(slots=True)
@@ -59,7 +59,7 @@ class TopicSource:
     def newest(self) -> tuple[int, int] | None:
         """Return the partition and offset of the record that was written last."""
         ends = {row.partition: row.cells[-1].offset for row in self.scene.rows if row.is_leader and row.cells}
-        # Ignore the captured writes at high rates, because the most recent writes may not have been loaded.
+        # At high throughput, do not rely on the captured Produce requests, because the most recent ones may not have been loaded.
         for write in () if self.shows_throughput else reversed(self._feed.transfers.until(self._until_ms).writes):
             if write.offsets and write.offsets[-1] <= ends.get(write.partition, -1):
                 return write.partition, write.offsets[-1]

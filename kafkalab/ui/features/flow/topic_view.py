@@ -32,7 +32,7 @@ MARK_FRAME_MS, DOT_FRAME_MS = 16, 33
 CAPTURE_DELAY_MS: Final = 200
 """The delay applied to record animations in the live view. It allows time for a captured request to reach the app."""
 IMMEDIATE_RATE_MAX: Final = 20
-"""Above this many records per second, the diagram is redrawn at the next rate sample instead of on every offset change."""
+"""Above this many records per second, the diagram is redrawn only when the traffic rates are updated, instead of on every offset change."""
 FORM_TOP: Final = 36
 _PARTS: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.FAULTS, Part.RATES)
 
@@ -171,7 +171,7 @@ class TopicView(Canvas):
         return self._context.player.at_ms if self._context.is_past else time.time() * 1000 - CAPTURE_DELAY_MS
 
     def _replay_ms(self) -> float | None:
-        """Return the position in the slow replay, or None if no replay is running."""
+        """Return the current position in the slow-motion replay, or None if no replay is running."""
         if self._replay_started_s is None or self.source.journey is None:
             return None
         elapsed_ms = (time.monotonic() - self._replay_started_s) * 1000

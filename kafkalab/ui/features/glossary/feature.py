@@ -51,6 +51,6 @@ def _palette_entries(context: WindowContext) -> Iterator[PaletteEntry]:
 
 
 def _explain(context: WindowContext, term_id: str) -> None:
-    """Show a term's definition in a popup where the command palette appears."""
+    """Show a term's definition in a popup, at the position where the command palette normally appears."""
     window = context.window
     show_term(window, term_id, QRect((window.width() - WIDTH) // 2 + REACH, context.stage.y(), 0, 0), focus=True)

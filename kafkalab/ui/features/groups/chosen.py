@@ -8,7 +8,7 @@ from kafkalab.ui.shell.context import WindowContext
 
 
 class ChosenGroup:
-    """Tracks the most recently selected group. Defaults to the first group in name order."""
+    """Tracks the most recently selected group. Defaults to the first group in alphabetical order."""
 
     def __init__(self, context: WindowContext) -> None:
         self._cluster = context.cluster

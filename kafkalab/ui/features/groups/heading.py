@@ -52,7 +52,7 @@ def _diagnose_fault(cluster: ClusterModel, group: Group, why: NoticeAction) -> D
 
 
 def _diagnose_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
-    """Diagnose a group using only its state. This also works for an attached cluster, where no requests are captured."""
+    """Diagnose a group from its state alone. This also works for external clusters, whose requests are not captured."""
     name = group.group_id
     if group.is_rebalancing and 0 <= group.rebalance_began_ms <= cluster.now_ms - LONG_REBALANCE_MS:
         span = format_span(cluster.now_ms - group.rebalance_began_ms)
@@ -115,7 +115,7 @@ def group_line(group: Group, now_ms: float) -> str:
         _protocol_text(group),
         coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
     ]
-    # Check ``since_ms``, which is unset for an external cluster because such a cluster does not report when a rebalance started.
+    # Show the elapsed time only if ``since_ms`` is set. External clusters do not report when a rebalance started.
     if group.is_rebalancing and not group.is_orphaned and group.since_ms:
         parts.append(tr("rebalancing for {span}").format(span=format_ms(now_ms - group.rebalance_began_ms)))
     elif group.last_rebalance_ms >= 0:

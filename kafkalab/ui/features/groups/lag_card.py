@@ -29,7 +29,7 @@ Step = tuple[float, float]
 
 
 def lag_steps(group: Group, now_ms: float) -> list[Step]:
-    """Return the changes of a group's total lag, oldest first. The list is empty if the group has no committed offsets."""
+    """Return the points at which a group's total lag changed, oldest first. The list is empty if the group has no committed offsets."""
     steps: dict[float, float] = {}
     previous = None
     for at_ms, lag in zip(group.lag_history.times_ms, group.lag_history.values, strict=True):

@@ -93,7 +93,7 @@ class LagPlot(QWidget):
         return len(self._curves)
 
     def set_group(self, group: Group | None, now_ms: float) -> None:
-        """Show the lag of a group up to now."""
+        """Plot a group's lag history up to the current time."""
         group_id = "" if group is None else group.group_id
         if group_id != self._group_id:
             self._group_id = group_id

@@ -58,7 +58,7 @@ HISTORY_WIDTH_MIN: Final = 410
 
 
 class GroupsView(StageView):
-    """Shows the selected group. Defaults to the first group in name order."""
+    """Shows the selected group. Defaults to the first group in alphabetical order."""
 
     PARTS = (Part.GROUPS, Part.LAG, Part.RATES, Part.TIMELINE)
 
@@ -279,7 +279,7 @@ class GroupsView(StageView):
 
 
 def rebalances(timeline: Sequence[TimelineRow], link: Link) -> list[TimelineRow]:
-    """The latest timeline rows about a group, newest first."""
+    """Return the most recent timeline entries for a group, newest first."""
     found: list[TimelineRow] = []
     for place in range(len(timeline) - 1, max(-1, len(timeline) - 1 - ROWS_SEARCHED_MAX), -1):
         if timeline[place].link == link:

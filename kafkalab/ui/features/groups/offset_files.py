@@ -21,7 +21,9 @@ def write_offsets(path: Path, offsets: Mapping[TopicPartition, int]) -> None:
 
 
 def read_offsets(path: Path, group: str) -> dict[TopicPartition, int]:
-    """Read the offsets for a group. Lines may start with a group name. Raises ValueError with a user-facing message."""
+    """Read a group's offsets from a CSV file, which may have the group name as its first column. Raises ValueError with a user-facing
+    message if the file cannot be used.
+    """
     text = _text(path)
     try:
         offsets = parse_offsets(text, group)

@@ -238,7 +238,7 @@ class OffsetsTab(StageView):
             self.status.say("" if group else tr("Select a group first."))
 
     def _current_rows(self, group: Group) -> list[OffsetRow]:
-        """Build the rows from the latest sample, so that their total matches the lag shown elsewhere in the UI."""
+        """Build the rows from the latest lag sample, so that they add up to the total lag shown elsewhere in the UI."""
         rows = []
         for tp, place in sorted(group.partitions.items()):
             if (partition := self._context.cluster.partition(*tp)) is not None:

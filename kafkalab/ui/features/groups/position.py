@@ -27,7 +27,7 @@ LANES_WHILE_RESETTING_MAX: Final = 2
 table.
 """
 TABLE_WIDTH: Final = 800
-"""The width that the offsets table needs to show long topic names. The lag chart gets the rest."""
+"""The width that the offsets table needs to show long topic names. The lag chart takes up the remaining width."""
 CHART_WIDTH_MIN: Final = 280
 
 
@@ -71,7 +71,7 @@ class PositionTab(OffsetsTab):
         self._table_row.setStretch(1, max(room, 1))
 
     def refresh(self) -> None:
-        """Show the selected group."""
+        """Update the tab to show the selected group."""
         super().refresh()
         self.picture.refresh()
         self.lag.show_group(self._chosen(), self._context.cluster.now_ms)

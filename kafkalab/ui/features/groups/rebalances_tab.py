@@ -90,7 +90,7 @@ class RebalancesTab(StageView):
         return f"{change.format(old=shown.old_generation, new=shown.generation)} · {when}"
 
     def _history(self) -> tuple[list[Rebalance], int]:
-        """The group's rebalances, and the index of the rebalance to show."""
+        """Return the group's rebalance history, and the index of the entry to display."""
         group = self._chosen()
         log = None if group is None else self._cluster.group_tracker.rebalance_logs.get(group.group_id)
         history = [] if log is None else list(log.rebalances)

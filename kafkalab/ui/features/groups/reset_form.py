@@ -43,14 +43,16 @@ class Reset(NamedTuple):
     path: Path | None = None
 
     def plan(self, client: KafkaClient) -> list[OffsetChange]:
-        """Compute the offset changes that the reset would make now."""
+        """Compute how the offsets would change if the reset were applied now."""
         target = self.target
         if self.path is not None and not target.offsets:
             target = Target("each", offsets=read_offsets(self.path, self.group))
         return plan_reset(client, self.group, target, self.topic, self.numbers)
 
     def as_previewed(self, changes: Sequence[OffsetChange]) -> Reset:
-        """Return a reset that no longer depends on the input file, because the file may change while the reset is pending."""
+        """If this reset reads its offsets from a file, return a copy that holds the previewed offsets instead. The file could change before
+        the reset is applied.
+        """
         return (
             self
             if self.path is None
@@ -66,7 +68,9 @@ class Reset(NamedTuple):
 
 
 class ResetForm(QWidget):
-    """The form for the reset target type, its value and the partitions. The entered value is remembered separately for each target type."""
+    """The form for choosing how to reset offsets, what value to reset them to, and which partitions to include. It remembers the last value
+    entered for each type of reset.
+    """
 
     changed = Signal()
 
@@ -101,8 +105,8 @@ class ResetForm(QWidget):
         self.field.clear()
 
     def offer(self, partitions: Sequence[tuple[str, int]], other_topics: Sequence[str]) -> None:
-        """Fill the scope choices with the group's topics and individual partitions, and with any topics that the group has not consumed
-        yet.
+        """Populate the drop-down that selects what to reset. It lists the group's topics, their individual partitions, and any topics that
+        the group has not consumed yet.
         """
         scopes: dict[str, tuple[str | None, tuple[int, ...]]] = {tr("All consumed topics"): (None, ())}
         scopes |= {topic: (topic, ()) for topic, _ in partitions}
@@ -119,7 +123,9 @@ class ResetForm(QWidget):
                 self.changed.emit()
 
     def reset(self, group: str, now_ms: int) -> Reset | None:
-        """The reset that the form specifies, or None if the value is empty. Raises ValueError with a user-facing message."""
+        """Return the offset reset entered in the form, or None if the value field is empty. Raises ValueError with a user-facing message if
+        the input is invalid.
+        """
         kind, text = self._kind, self.field.text().strip()
         scope = self._scopes.get(self.scope.currentText(), (None, ()))
         if kind in ("earliest", "latest"):

@@ -22,11 +22,11 @@ NOISE_SHARE: Final = 0.25
 def trend_per_minute(history: TimeSeries) -> int | None:
     """Return the lag growth over the last minute. Returns 0 if the lag is steady, or None if there is too little history.
 
-    Lag follows a sawtooth pattern, because it drops at each commit. To cancel out this pattern, the function compares two minimums: one
-    from the first third of the samples and one from the last third.
+    Lag follows a sawtooth pattern, because it drops at each commit. To filter this out, the function compares the lowest lag in the first
+    third of the samples with the lowest lag in the last third.
 
-    This comparison misses growth that started very recently. Such growth is reported once the lag exceeds its earlier peak by more than the
-    height of the sawtooth.
+    Comparing the minimums does not detect lag that has only just started to grow. Such growth is reported once the lag exceeds its previous
+    peak by more than its usual rise between commits.
     """
     values = list(history.values)[-TREND_SAMPLES_MAX:]
     third = len(values) // 3

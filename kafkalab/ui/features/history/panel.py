@@ -111,7 +111,7 @@ class ScenarioPanel(QWidget):
         vbox((self._scroll, 1), hbox(back, play, STRETCH, following, margins=(PADDING, 8, PADDING, 10), spacing=8), on=self, margins=0)
 
     def show_sight(self) -> None:
-        """Switch to the page for the current step."""
+        """Open the page that illustrates the current scenario step."""
         context, index = self._context, max(self.stepper.index, 0)
         topic, partition, group = self._recorded.steps[index].sight
         if group in context.cluster.groups:

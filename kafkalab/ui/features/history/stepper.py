@@ -33,7 +33,7 @@ class Stepper(QObject):
         self._steps = recorded.steps
         self._index_at = recorded.index_at
         self.index = -1
-        """The index of the last step completed at the playback position."""
+        """The index of the most recent step that had completed by the current playback position."""
         self._frames_left = 0
         self._timer = QTimer(self, singleShot=True)
         self._timer.timeout.connect(self._animate_step)
@@ -51,7 +51,7 @@ class Stepper(QObject):
         return self.index == len(self._steps) - 1
 
     def go_to(self, index: int) -> None:
-        """Seek to just after a step and pause."""
+        """Jump to the moment just after the given step, and pause playback."""
         self._player.show(self._steps[index].moment_ms, is_event=True)
         self.arrived.emit()
 
@@ -75,7 +75,7 @@ class Stepper(QObject):
         self._timer.start(pause_ms)
 
     def _animate_step(self) -> None:
-        # Stop at the end of the loaded history, which may not include the last steps while the file is still loading.
+        # Do not seek past the history loaded so far. While the file is still loading, the last steps may not be available yet.
         left_ms = min(self._steps[self.index + 1].moment_ms, self._player.history.end_ms) - self._player.at_ms
         if self._frames_left > 1 and left_ms > self._frames_left:
             self._player.advance(left_ms / self._frames_left)

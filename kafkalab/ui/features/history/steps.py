@@ -14,7 +14,7 @@ from kafkalab.simulator.scenarios.scenario import Scenario
 
 @dataclass(frozen=True, slots=True)
 class RecordedStep:
-    """A scenario step or the final verdict, with the recording time at which its result is visible."""
+    """A scenario step or the scenario's final result, along with the time at which its outcome appears in the recording."""
 
     moment_ms: float
     text: str
@@ -27,7 +27,7 @@ class RecordedScenario:
 
     scenario: Scenario
     steps: tuple[RecordedStep, ...]
-    """The recorded steps. The last entry represents the verdict and has no text."""
+    """The recorded steps. The last entry stands for the scenario's final result and has no text."""
     violation: str | None
 
     def index_at(self, moment_ms: float) -> int:

@@ -21,7 +21,7 @@ from kafkalab.ui.widgets.actions import Action
 
 TAB: Final = "java"
 ON_PROGRAMS: Final = ("kill_java", "stop_java", "restart_java", "remove_java")
-"""The cluster commands that the buttons on the Java processes tab run."""
+"""The cluster commands that have a button on the Java processes tab."""
 
 
 def install(context: WindowContext) -> None:

@@ -1,4 +1,4 @@
-"""The table of Java processes, with the controls and log of the selected process."""
+"""Lists the Java processes, and shows the controls and log output for the selected one."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ PANELS: Final[Mapping[str, frozenset[str]]] = {
 
 
 class ControlFilter(QObject):
-    """Hides action buttons and optional panels while the step's page is open."""
+    """Hides action buttons and optional panels while the page for the current lesson step is open."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context)

@@ -44,7 +44,7 @@ class Equivalents(QWidget):
 
     def _show(self) -> None:
         text = self._texts[self.kinds.checkedId()]
-        # Text that will be pasted into a terminal must not contain invisible characters.
+        # The user will paste this text into a terminal, so it must not contain invisible characters.
         self.code.setPlainText("\n".join(map(visible, text.expandtabs(4).split("\n"))))
         is_other = any(self._texts)
         self.code.setPlaceholderText(

@@ -1,4 +1,6 @@
-"""Drives the UI during a lesson: actions, panel, page navigation and the highlight ring."""
+"""Controls the UI during a lesson. It manages the lesson's actions and side panel, switches pages, and highlights the next control to
+click.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,7 @@ from kafkalab.ui.widgets.form import FormDialog
 
 
 class GuidedRun(Protocol):
-    """The operations of :class:`kafkalab.lessons.run.LessonRun` available to the learner. Each call returns immediately."""
+    """The :class:`kafkalab.lessons.run.LessonRun` methods that the learner can trigger. None of them block."""
 
     def answer(self, index: int, /) -> None: ...
 
@@ -63,7 +65,9 @@ class Guide(QObject):
         self.run: GuidedRun | None = None
         self.view: LessonView | None = None
         self._is_page_pending = False
-        """True if the lesson step's page still has to be opened. The page cannot be opened until its resource appears in the model."""
+        """True if the page for the current step has not been opened yet. It cannot be opened until the topic, group or node that it shows
+        exists in the model.
+        """
         self.pointer, self._replay = Pointer(context), SlowReplay(context.player)
         self._controls = ControlFilter(context)
         self._add_actions()
@@ -111,8 +115,8 @@ class Guide(QObject):
             return
         step = view.step
         needed = (*step.controls, *step.point.split()[:1])
-        # Skip the confirmation if this step asks the learner to clean the log. The dialog would cover the log view while the learner should
-        # be watching it.
+        # If this step asks the learner to clean the log, skip the confirmation dialog. It would cover the log view just when the learner
+        # needs to watch it.
         self._context.questions.preconfirmed = ("clean_log",) if "clean" in needed else ()
         # Keep all controls available if the learner has to recover from an unexpected state, or from an error that cannot be corrected in
         # the step's form.
@@ -277,7 +281,7 @@ class Guide(QObject):
         assert self.view is not None and self.view.step.replay is not None, "the action needs a moment"
         self._show_step(stays=True)
         if self._context.stage.tab.asks_cluster:
-            # The current tab shows only live data and cannot be rewound, so switch to the map.
+            # The current tab shows only live data and cannot be rewound, so switch to the cluster map for the replay.
             show_sight(self._context, ["map"])
         self._replay.play(*self.view.step.replay)
 

@@ -44,7 +44,7 @@ class LessonPanel(QWidget):
         self.edits: dict[str, str] = {}
         """The values that the learner has entered in the current step's form."""
         self.dismissed: Text = ()
-        """The unexpected-result notice that the learner has dismissed, if any."""
+        """The warning about an unexpected result that the learner has dismissed, if any."""
         self._way = ""
         self._way_button: WrappingButton | None = None
         self._way_label = label()
@@ -75,7 +75,7 @@ class LessonPanel(QWidget):
 
     @property
     def form(self) -> FormView | None:
-        """The current step's form, if the learner can use it now."""
+        """The input form for the current step, or None if no form is currently available."""
         view = self.view
         return view.step.form if view is not None and view.phase is Phase.WORKING and not view.step.is_done else None
 
@@ -108,7 +108,7 @@ class LessonPanel(QWidget):
             self._way_button.setAccessibleName(text)
 
     def rebuild(self) -> None:
-        """Rebuild the steps, with buttons for the currently enabled actions."""
+        """Rebuild the list of steps, adding a button for each action that is currently enabled."""
         if (view := self.view) is None:
             return
         self.card = self._way_button = None

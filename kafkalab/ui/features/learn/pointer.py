@@ -82,13 +82,13 @@ class PointedControl(NamedTuple):
     area: QRect | None = None
     """The area to highlight within the widget, or None for the whole widget."""
     entry: QAction | None = None
-    """The entry to choose in the menu that opens."""
+    """If clicking the control opens a menu, the menu entry that the learner should choose."""
     action: QAction | None = None
     """The action that the click triggers. None if the click is only an intermediate navigation step."""
 
 
 class Ring(QWidget):
-    """A highlight overlay on a window or menu. It is transparent to clicks."""
+    """An overlay that draws a highlight ring on top of a window or menu. Mouse clicks pass through it."""
 
     def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
@@ -113,9 +113,7 @@ class Ring(QWidget):
 
 
 class Pointer(QObject):
-    """Positions the highlight ring. If the learner is on another page, the ring highlights each control that they need to click to get
-    back.
-    """
+    """Positions the highlight ring. If the learner has navigated to another page, the ring guides them back one click at a time."""
 
     way_changed = Signal()
 
@@ -219,7 +217,7 @@ class Pointer(QObject):
         return self._button(stage.findChildren(QAbstractButton, word))
 
     def _action(self, name: str) -> PointedControl | None:
-        """Find the action's button, or else the menu that contains it."""
+        """Find the button for an action. If the action has no button, find the menu that contains it."""
         context, stage = self._context, self._context.stage
         if (button := self._button(context.window.findChildren(QAbstractButton, name))) is not None:
             return button._replace(action=context.registry[name])
@@ -241,7 +239,7 @@ class Pointer(QObject):
         return None if is_selected else PointedControl(self._context.stage.tab, [tr("Select {name} in the table").format(name=name)])
 
     def _tab(self, page: str, key: str) -> PointedControl | None:
-        """Return the next control to click to reach a tab, or None if the tab is already visible."""
+        """Return the control that the learner should click next in order to open a tab, or None if the tab is already visible."""
         stage = self._context.stage
         title = stage.tabs[page][key].title
         if (stage.current, stage.tab.key) == (page, key):
@@ -263,7 +261,7 @@ class Pointer(QObject):
         tree, path = sidebar.tree_of(index), [index]
         while path[0].parent().isValid():
             path.insert(0, path[0].parent())
-        # If the row is inside a collapsed row, point at the collapsed row first.
+        # If the row's parent is collapsed, highlight the parent first.
         first = next(depth for depth, row in enumerate(path) if row == index or not tree.isExpanded(row))
         area = tree.visualRect(path[first]).adjusted(0, 2, -HALO - 2, -2)
         return PointedControl(tree.viewport(), [tr("Sidebar"), *(row.data() for row in path[first:]), *further], area)

@@ -124,7 +124,7 @@ class Shelf(QWidget):
 
 
 def _problem_of(entry: LessonEntry) -> str:
-    """The lesson file's error with its line number, or an empty string if the file is valid."""
+    """Return the error found in a lesson file, including the line number, or an empty string if the file is valid."""
     try:
         entry.read()
     except LessonError as error:

@@ -62,8 +62,8 @@ class _SupportsZnodeFilter(Protocol):
 
 
 def node_named(word: str) -> Link:
-    """Convert a lesson's node argument to a link. The argument is ``none`` if the node is unknown. In that case, the link points to a
-    nonexistent node id.
+    """Convert a node argument in a lesson step to a UI link. An unknown node is given as ``none``, which produces a link to a nonexistent
+    node id.
     """
     return Link.node(int(word) if word.isdecimal() else -1)
 
@@ -94,7 +94,7 @@ def select_program(context: WindowContext, name: str) -> bool:
 
 
 def show_sight(context: WindowContext, words: Sequence[str]) -> bool:
-    """Switch to a page. Does nothing and returns False if its resource does not exist yet."""
+    """Switch to a page. Does nothing and returns False if the resource that the page should show does not exist yet."""
     (page, tab), (word, *arguments), subject = TABS[words[0]], words, subject_of(words)
     if subject is not None and not context.cluster.exists(subject):
         return False

@@ -1,4 +1,4 @@
-"""The card of the current step: instructions, prediction, hints, countdown and explanation."""
+"""The card that shows the current lesson step, including its instructions, prediction question, hints, countdown and explanation."""
 
 from __future__ import annotations
 

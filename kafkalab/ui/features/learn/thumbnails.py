@@ -19,7 +19,7 @@ PITCH: Final = 19
 _SYMBOLS: Final[Mapping[str, tuple[str, str, bool]]] = {
     "#": ("cell", "accent", True),  # a record
     "+": ("cell", "ok", True),  # a record that has been read, or that has a different key
-    "=": ("cell", "off", True),  # a copy
+    "=": ("cell", "off", True),  # a copy of a record
     "o": ("cell", "accent", False),  # an uncommitted record
     ".": ("cell", "off", False),  # a deleted record
     "!": ("cell", "error", True),  # a lost or duplicated record

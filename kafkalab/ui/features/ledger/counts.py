@@ -41,7 +41,7 @@ class CountTile(QPushButton):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
 
     def show_count(self, count: Count) -> None:
-        """Show a value."""
+        """Set the count that the tile displays."""
         sign, words = self._sign, count_words(count)
         self.number.set_text(words)
         set_role(self.number, (sign.tone if count.value else Tone.MUTED).value)

@@ -28,7 +28,7 @@ _ALL_LOST: Final = CountOf("lost", Scope())
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. An attached cluster has no ledger, because the ledger has to be recorded inside the brokers."""
+    """Install the feature. The ledger is not available for external clusters, because its data is collected inside the brokers."""
     if context.cluster.attachment is not None:
         return
     scopes: dict[str, Callable[[], Scope | None]] = {page: partial(_scope_of_page, context, page) for page in (TOPIC, CLIENT, GROUP)}

@@ -50,8 +50,8 @@ class LostRecords(QWidget):
         self.hide()
 
     def show_entry(self, entry: LedgerEntry | None) -> None:
-        """Search for a ledger entry's records. If the entry's range is still growing, a new search starts only after the previous search
-        finishes.
+        """Search for the records that a ledger entry refers to. If the entry's offset range keeps growing, each new search waits for the
+        previous one to finish.
         """
         before, self._entry = self._entry, entry
         self.setVisible(entry is not None)

@@ -36,7 +36,7 @@ WIDTHS: Final = (84, 104, 100, 100, 70, 110, 80, 180)
 
 
 class LedgerTab(StageView):
-    """The Ledger tab. Selecting a count filters the table to its entries."""
+    """The Ledger tab. Clicking one of the totals filters the table to the entries that make up that total."""
 
     PARTS = (Part.LEDGER_ENTRIES,)
 

@@ -56,7 +56,7 @@ def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter, ensemble: 
 
 
 def hidden_topics_label(card: CardPlace) -> tuple[str, QRectF]:
-    """The text and rectangle of the label for topics that do not fit on the card."""
+    """Return the text and bounds of the label that is shown when some topics do not fit on a broker's card."""
     words = trn("and {n} more topic", "and {n} more topics", card.hidden_topics)
     width = text_width(words, ui_font(tokens.FONT_SECONDARY_PX)) + 1
     return words, line_rect(card.rect.left() + CARD_PADDING, card.rect.bottom() - 14, width, 16)
@@ -71,7 +71,9 @@ def _outline(node: Node, theme: Theme) -> QPen:
 
 
 def _draw_header(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str) -> None:
-    """Draw the name and state, with the address and one more detail below them."""
+    """Draw the header of a broker's card. The first line has the broker's name and state, and the second has its address and one additional
+    detail.
+    """
     node, rect = card.node, card.rect
     left, right = rect.left() + CARD_PADDING, rect.right() - CARD_PADDING
     inner = right - left
@@ -162,7 +164,7 @@ def _draw_squares(painter: QPainter, row: RowPlace, node_id: int, chips: ChipPai
 
 
 def _draw_counts(painter: QPainter, card: CardPlace, row: RowPlace, theme: Theme) -> None:
-    """Draw the number of replicas in each role. Used when there is not enough room for one chip per replica."""
+    """Draw the number of replicas in each role. Used when there is not enough room to draw each replica individually."""
     left, right = card.rect.left() + CARD_PADDING, card.rect.right() - CARD_PADDING
     counts = _count_roles(row.partitions, card.node.node_id)
     words = " ".join(f"{REPLICA_SIGNS[role].glyph} {format_count(count)}" for role, count in counts.items() if count)

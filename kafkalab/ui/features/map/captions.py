@@ -50,7 +50,7 @@ def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None
 
 
 def draw_row_ring(painter: QPainter, layout: StageLayout, row: str, theme: Theme) -> None:
-    """Draw a ring around all items in a row, for the tour."""
+    """Highlight a row of the map during the guided tour by drawing a ring around its items."""
     areas = {
         "controllers": [hexagon_area(hexagon).adjusted(-24, 0, 24, 2) for hexagon in layout.hexes],
         "brokers": [card.rect for card in layout.cards],

@@ -22,7 +22,7 @@ _GLYPHS = {"producer": "▸ ", "group": "◂ ", "consumer": "◂ "}
 
 
 def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, theme: Theme) -> None:
-    """Draw a client's or group's name, and as many details as fit below it."""
+    """Draw the name of a client or group, followed by as many details as the card has room for."""
     rect, client = place.rect, place.client
     rounded(painter, rect, tokens.RADIUS_CARD, theme.panel, pen(theme.line, tokens.STROKE_CARD))
     inner = rect.width() - 2 * CARD_PADDING
@@ -43,14 +43,16 @@ def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, them
     if place.sign is not None and (place.sign.tone is not Tone.OK or not client.connections):
         facts, facts_tone = place.sign.words, theme.tone(place.sign.tone) if place.sign.tone in (Tone.WARN, Tone.ERROR) else theme.muted
     font = ui_font(tokens.FONT_SECONDARY_PX)
-    # Drop whole details rather than truncating one. The tooltip shows all details.
+    # If a detail does not fit, omit it instead of truncating it. The tooltip still shows everything.
     while text_width(facts, font) > inner and FACT_SEPARATOR in facts:
         facts = facts.rpartition(FACT_SEPARATOR)[0]
     draw_text(painter, line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner), facts, font, facts_tone)
 
 
 def _fit_title(client: Client, layout: StageLayout, font: QFont, width: float) -> str:
-    """Fit a card's title. A group's member count is dropped before its name is shortened."""
+    """Shorten a card's title to fit the card. For a group, drop the member count first, and truncate the name only if that is not
+    enough.
+    """
     glyph = _GLYPHS.get(client.kind, "")
     if text_width(glyph + client.title, font) <= width:
         return glyph + client.title

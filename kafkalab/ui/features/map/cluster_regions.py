@@ -79,7 +79,7 @@ def client_region(place: ClientPlace, model: ClusterModel) -> HitRegion:
 
 
 def fault_region(line: FaultLine, model: ClusterModel) -> HitRegion:
-    """The hit region of the label on a faulty link."""
+    """Return the clickable area for the label that marks a network fault."""
     link = line.trouble.link
     name = f"{model.name_of(link)}: {line.trouble.words(model.node_name)}"
     return HitRegion(line.box.adjusted(-2, -3, 2, 3), link, Shape.TEXT, name, partial(str, name))

@@ -49,7 +49,7 @@ from kafkalab.ui.widgets.term_places import TermPainter
 ANIMATION_INTERVAL_MS: Final = 25
 CALM_INTERVAL_MS: Final = 40
 CALM_STEP_PX: Final = DOT_PX / 2
-"""The reduced frame rate (``CALM_INTERVAL_MS``) looks smooth only if the animated traffic dots move at most this far per frame."""
+"""The maximum distance that a traffic dot can move per frame and still look smooth at the reduced frame rate (``CALM_INTERVAL_MS``)."""
 SLOW_REFRESH_MS: Final = 250
 """The redraw interval for fast-changing values such as lag and high watermarks."""
 _REBUILD: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.HEALTH, Part.QUORUM, Part.FAULTS)
@@ -123,7 +123,9 @@ class ClusterView(PaintedView):
         self.invalidate()
 
     def apply_change(self, change: ChangeSet) -> None:
-        """Schedule a full redraw for the next frame, or a partial redraw slightly later."""
+        """Schedule a redraw after a model change. Major changes redraw the whole view on the next frame. Minor changes redraw only part of
+        it, after a short delay.
+        """
         if change.touches(*_REBUILD):
             self.setAccessibleDescription(cluster_summary(self.model))
             self.invalidate()
@@ -138,8 +140,8 @@ class ClusterView(PaintedView):
             if Part.RATES in change and self.isVisible():
                 for card in self.places.cards if self.model.ensemble.sessions else ():
                     self.update(session_area(card).toAlignedRect())
-                # Refresh now and cancel the timer, to avoid an extra wakeup. The refresh rate stays the same, because rate samples arrive
-                # as often as the timer fires.
+                # Refresh now and cancel the timer, to avoid an extra wakeup. This does not change how often the view refreshes, because
+                # traffic updates arrive at the timer's interval.
                 self._slow.stop()
                 self._refresh_slowly()
             elif stale.needs_paint and not self._slow.isActive() and self.isVisible():
@@ -228,7 +230,7 @@ class ClusterView(PaintedView):
     # --- painting ------------------------------------------------------------------------------
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint, and report the paint time."""
+        """Paint the view, and report how long painting took."""
         begun = perf_counter()
         is_new = self._picture is None
         super().paintEvent(event)
@@ -312,7 +314,7 @@ class ClusterView(PaintedView):
                 self._redraw_hexagons(painter)
             if stale.lags:
                 self._redraw_lagging_brokers(painter)
-            # Redraw the fault lines too, because they cross the areas that were just repainted.
+            # Also redraw the lines that mark network faults, because they cross the areas that were just repainted.
             draw_fault_lines(painter, self._fault_lines, theme)
 
     def _redraw_hexagons(self, painter: QPainter) -> None:

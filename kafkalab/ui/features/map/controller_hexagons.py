@@ -63,8 +63,8 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
 
     below = QRectF(centre.x() - 95, centre.y() + radius + 2, 190, 20)
     small = ui_font(tokens.FONT_SECONDARY_PX)
-    # Clear only the necessary width. In a crowded row, such as during a migration, the full width would erase part of the neighbor's role
-    # text.
+    # Erase only the area that the text needs. When the row is crowded, as it is during a migration, erasing the full width would clip the
+    # neighboring node's label.
     spare = max(below.width() - max(layout.hex_spacing, text_width(former_role, small) + 8), 0.0) / 2
     painter.fillRect(below.adjusted(spare, 0, -spare, 0), colour(theme.bg))
     if node.is_down or node.state is NodeState.PAUSED or member is None:
@@ -127,8 +127,8 @@ def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMembe
 
 
 def _role_text(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
-    """Describe the role that a non-leader controller reports. The description includes the controller's epoch if that epoch is stale or the
-    quorum has no leader.
+    """Describe the role of a controller that is not the leader, as reported by that controller. Its epoch is included if the epoch is stale
+    or the quorum has no leader.
     """
     state = raft_state(member.state)
     if member.epoch < model.quorum.epoch:

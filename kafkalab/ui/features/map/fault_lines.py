@@ -75,7 +75,7 @@ def lay_fault_lines(layout: StageLayout, faults: Faults) -> list[FaultLine]:
             laid.append((trouble, course))
     lines: list[FaultLine] = []
     taken: list[QRectF] = []
-    # Place the labels of short lines first, because they have fewer possible positions.
+    # Label the shortest lines first, because they offer the fewest places for a label.
     for trouble, course in sorted(laid, key=lambda pair: _length(pair[1])):
         label, arrow = _label(trouble, course)
         box = _free_box(course, label, taken)

@@ -158,7 +158,7 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     cards_min = rows * (CARD_HEAD_TIGHT + 2 * COUNTS_HEIGHT + 8.0) + max(rows - 1, 0) * CARD_GAP_MIN
     spare = height - sessions - HEAD_HEIGHT_SMALL - cards_min - LINKS_HEIGHT_MIN - FOOT_HEIGHT_MIN
     client_rows, client_width, clients_per_row = _client_rows(clients, width, rows_max=2 if spare >= 2 * CLIENT[1] + 12.0 else 1)
-    # In an even shorter view, clients show only their names.
+    # If there is no room for even one row of full-height client cards, show only the client names.
     client_height = CLIENT[1] if spare >= CLIENT[1] else CLIENT_HEIGHT_LOW
     clients_height = client_rows * client_height + (client_rows - 1) * 12.0
     # If the view is too short, shrink the connection area first, then the footer, then the header.
@@ -248,8 +248,8 @@ def _per_line(mode: RowMode, chips_per_line: int, card_width: float) -> int:
 
 
 def _mode_for(topic: Topic, count: int, least: RowMode, chips_per_line: int, card_width: float) -> RowMode:
-    """Choose how to draw a topic's replicas. Returns the least compact mode that fits the replicas on a few lines. ``least`` is the least
-    compact mode allowed.
+    """Choose the most detailed display mode in which a topic's replicas fit on a few lines. The result is never more detailed than
+    ``least``.
     """
     if topic.internal or least is RowMode.COUNTS:
         return RowMode.COUNTS

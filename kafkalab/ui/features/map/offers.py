@@ -32,7 +32,7 @@ _ACTIONS: Final = {TOUR: "help.tour", CONNECT: "clients.connect"}
 
 
 def is_own_cluster(context: WindowContext) -> bool:
-    """Whether the UI shows the user's own cluster, rather than an attached cluster, a lesson or a recording."""
+    """Whether the UI shows the user's own local cluster, rather than an external cluster, a lesson or a recording."""
     return context.has_cluster and context.cluster.attachment is None and context.settings.flag("offers", True)
 
 
@@ -70,7 +70,7 @@ class Offers(QObject):
             self._close_when_triggered(action)
 
     def notice(self) -> Notice | None:
-        """The remaining suggestions as a notice, or None."""
+        """Return a notice that lists the remaining suggestions, or None if there is nothing to show."""
         brokers = self._context.cluster.brokers
         if (
             self.are_hidden

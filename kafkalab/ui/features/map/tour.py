@@ -31,7 +31,7 @@ from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
 
 WIDTH: Final = 300
 PROSE_HEIGHT: Final = 270
-"""Tall enough for the longest text, so that the buttons do not move between steps."""
+"""The height of the tour's text area. It fits the longest text, so that the buttons do not move between steps."""
 SESSION_TIMEOUT: Final = "broker.session.timeout.ms"
 
 

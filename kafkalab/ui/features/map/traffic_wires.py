@@ -75,7 +75,7 @@ class TrafficWires:
         return _quantized_flows(layout, model) == self._flows
 
     def looks(self) -> list[tuple[object, ...]]:
-        """Return the values that determine how the connection lines look. The animated dots are not included."""
+        """Return the values that determine the appearance of the connection lines, ignoring the animated traffic dots."""
         return [(wire.kind, wire.course, wire_width(wire.rate), wire.rate > 0) for wire in self.wires]
 
     @property
@@ -152,7 +152,7 @@ def _directions(client: Client, link: ClientLink, *, is_cut: bool) -> list[tuple
         # the client is still connected.
         return []
     flows = [("produce", link.produce_rate), ("fetch", link.fetch_rate)]
-    # An idle connection line keeps the color of its client type, so that the line does not flicker when traffic pauses.
+    # Color an idle connection according to the type of client, so that the line does not flicker whenever traffic pauses.
     return [(kind, rate) for kind, rate in flows if rate > 0] or [(_KINDS.get(client.kind, "idle"), 0.0)]
 
 
@@ -182,8 +182,8 @@ def peer_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
 
 
 def _detour(start: float, end: float, y: float, depth: float) -> Course:
-    """Return an arc that passes below a row of cards and connects the bottoms of two cards. ``start`` and ``end`` are the positions of the
-    two cards' facing edges.
+    """Return an arc that connects two cards by passing underneath the cards between them. ``start`` and ``end`` are the positions of the
+    two card edges that face each other.
     """
     inset = copysign(DOT_PX + depth, end - start)
     start, end = start - inset, end + inset

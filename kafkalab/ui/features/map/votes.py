@@ -25,8 +25,10 @@ def has_fresh_votes(quorum: Quorum, now_ms: float) -> bool:
 
 
 def draw_votes(painter: QPainter, layout: StageLayout, quorum: Quorum, now_ms: float, theme: Theme, *, in_flight: bool) -> None:
-    """Draw votes newer than :data:`SHOWN_MS`. If ``in_flight`` is false, draw them as already delivered."""
-    # A vote replaces the pre-vote between the same two controllers.
+    """Draw the votes cast within the last :data:`SHOWN_MS` ms. If ``in_flight`` is false, skip the animation and draw each vote as if it
+    had already reached the candidate.
+    """
+    # Draw only the latest vote from each voter to each candidate, so that an actual vote replaces the earlier pre-vote.
     latest = {(vote.voter_id, vote.candidate_id): vote for vote in quorum.votes}
     for vote in latest.values():
         age = now_ms - vote.at_ms

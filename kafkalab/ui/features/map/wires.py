@@ -116,7 +116,7 @@ def _visible_points(course: Course, covers: tuple[Cover, ...]) -> list[QPointF]:
 
 
 def curve(start: Point, end: Point) -> Course:
-    """A curve that is vertical at both ends."""
+    """Return a curve whose tangent is vertical at both endpoints."""
     bend = (end[1] - start[1]) * 0.62
     return Course(start, (start[0], start[1] + bend), (end[0], end[1] - bend), end)
 
@@ -151,11 +151,11 @@ class Wire:
 
     @property
     def moves(self) -> bool:
-        """Whether the wire has moving dots."""
+        """Whether this connection line has animated traffic dots."""
         return self.speed > 0
 
     def dots(self) -> list[QPointF]:
-        """The current positions of the dots."""
+        """The current positions of the animated traffic dots on this line."""
         step = int(DOT_SPACING_PX / POINT_STEP_PX)
         return self.points[int(self.phase / POINT_STEP_PX) % step :: step]
 
@@ -165,7 +165,7 @@ class Wire:
 
 
 def wire_colour(kind: str, theme: Theme) -> str:
-    """Return the color for the given wire kind."""
+    """Return the color for the given kind of connection line."""
     return {"produce": theme.accent, "fetch": theme.ok, "broken": theme.error}.get(kind, theme.muted)
 
 

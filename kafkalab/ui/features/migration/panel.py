@@ -1,4 +1,4 @@
-"""The Migration tab: the current metadata store, the controls and the stages."""
+"""The Migration tab. It shows where the metadata is currently stored, the migration controls, and the stages of the migration."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ STAGES: Final = 6
 
 
 class _StoreCard(QFrame):
-    """The card of a metadata store: ZooKeeper or KRaft."""
+    """A card that represents one of the two metadata stores, ZooKeeper or KRaft."""
 
     def __init__(self, title: str) -> None:
         super().__init__()

@@ -32,7 +32,7 @@ class MigrationStage(NamedTuple):
 
 
 class MigrationOutline:
-    """The state of the migration at the displayed time."""
+    """The state of the migration at the point in time that the UI is showing."""
 
     def __init__(self, cluster: ClusterModel, level: MigrationLevel) -> None:
         self.level = level

@@ -13,7 +13,7 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def add_actions(context: WindowContext) -> None:
-    """Register the actions and the confirmation for removing a broker."""
+    """Register the node actions, and the confirmation dialog that appears before a broker is removed."""
     cluster, do = context.cluster, context.gateway.do
 
     def why_no_change() -> str:
@@ -122,8 +122,8 @@ def _confirm_removal(context: WindowContext, order: Order) -> None:
     from kafkalab.ui.shell.changes.change_dialog import confirm
 
     if (node := context.cluster.nodes.get(order.asked.values["node_id"])) is None:
-        # Do not send the command. The id may belong to a broker that is not in the model yet, and the command would remove that broker
-        # without confirmation.
+        # Reject the unknown id here instead of letting the cluster do so. It could belong to a new broker that the UI has not seen yet,
+        # which would then be removed without confirmation.
         context.tell(tr("There is no node {node_id}.").format(node_id=order.asked.values["node_id"]), error=True)
     elif not node.is_controller:
         RemoveBrokerDialog(context, node).open()

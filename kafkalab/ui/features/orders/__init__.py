@@ -1,1 +1,1 @@
-"""Runs any cluster command, either typed into the palette or built in a generic dialog."""
+"""Lets the user run any cluster command, either by typing it into the command palette or by filling in a generic dialog."""

@@ -1,4 +1,4 @@
-"""A dialog for any command, with a field for each argument in the command's definition."""
+"""A generic command dialog, which generates an input field for each of the command's arguments."""
 
 from __future__ import annotations
 

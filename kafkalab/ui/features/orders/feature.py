@@ -1,4 +1,4 @@
-"""Adds an action for each command that no other feature handles, and parses text commands typed into the palette."""
+"""Adds a generic action for each cluster command that has no dedicated UI. Also parses commands typed into the command palette."""
 
 from __future__ import annotations
 

@@ -7,7 +7,7 @@ from kafkalab.ui.shell.context import WindowContext
 
 
 def keep_programs(context: WindowContext, cluster_key: str) -> None:
-    """Restore the cluster's saved clients in the stopped state, and save every later change."""
+    """Restore the built-in clients saved for this cluster without starting them, and save any subsequent changes to them."""
     programs, prefix = context.services.programs, f"programs/{cluster_key}/"
     if specs := list(filter(None, map(_spec_of, context.saved.under(prefix).values())))[:PROGRAMS_MAX]:
         programs.add(specs, start=False)

@@ -1,4 +1,4 @@
-"""The table of built-in clients, and the internals of the selected client."""
+"""Lists the built-in clients, and shows the internal state of the selected one."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, lab
 from kafkalab.ui.widgets.boxes import hbox, scroll_area, vbox
 
 WIDTHS: Final = (110, 96, 190, 76, 58, 54, 64, 128)
-"""Column widths that fit next to the lesson panel on a 1366-pixel screen."""
+"""Column widths, chosen so that the table fits next to the lesson panel on a screen that is 1366 pixels wide."""
 
 
 def _activity(program: ProgramStatus) -> str:
@@ -39,8 +39,8 @@ def _activity(program: ProgramStatus) -> str:
 
 
 class ProgramsView(StageView):
-    """The Built-in clients tab. Its data comes from the clients' own status reports. The only cluster changes that refresh the tab are
-    updates to the record ledger.
+    """The Built-in clients tab. It displays the status that the clients themselves report, and ignores all cluster changes except updates
+    to the record ledger.
     """
 
     PARTS = (Part.LEDGER,)

@@ -62,16 +62,16 @@ def lost_of(program: ProgramStatus, cluster: ClusterModel) -> int:
 
 
 def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
-    """Return a note about what happened to a client. If there is nothing to report and the client uses an unmodified preset, describe the
-    preset.
+    """Return a status message for a built-in client, such as its latest error. If there is nothing to report and the client uses an
+    unmodified preset, return the preset's description.
     """
     report = program.report
     if program.state is ProgramState.CRASHED:
         return _crash_text(program), Tone.ERROR
     if program.failure:
         return tr_message(program.failure), Tone.ERROR
-    # Prefer the error details recorded by the broker. They contain the relevant numbers, and they also reveal errors that the client
-    # library hides by retrying.
+    # Prefer the broker's record of the error to the client's. It includes the relevant numbers, and covers errors that the client library
+    # silently retries.
     given = newest_error(connection.level for connection in cluster.connections.values() if connection.level.client_id == program.spec.name)
     if given is not None and cluster.now_ms - given.last_ms < ERROR_SHOWN_MS:
         return f"{format_clock_second(given.last_ms)} {error_words(given)}", Tone.WARN

@@ -18,7 +18,7 @@ from kafkalab.ui.widgets.basic import Chooser, EmptyState
 from kafkalab.ui.widgets.form import FormDialog
 
 EVENTS_AROUND: Final = 150
-"""The number of events that the dialog lists before and after the displayed time."""
+"""The number of events that the dialog lists on either side of the current playback position."""
 COLUMNS: Final[tuple[Column[Difference], ...]] = (
     Column(translatable("Applies to"), lambda difference: difference.fact.thing, name=True),
     Column(translatable("Property"), lambda difference: difference.fact.name),
@@ -29,8 +29,8 @@ COLUMNS: Final[tuple[Column[Difference], ...]] = (
 
 
 class CompareDialog(FormDialog):
-    """The dialog that compares the cluster at two points in time. By default, the displayed time is compared with the end of the recording.
-    If the displayed time is the end, it is compared with the start of the recording instead.
+    """The dialog that compares the cluster at two points in time. By default, it compares the playback position with the end of the
+    recording, or with the start if playback is already at the end.
     """
 
     def __init__(self, context: WindowContext) -> None:

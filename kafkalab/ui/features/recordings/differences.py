@@ -14,7 +14,7 @@ from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_offset
 
 
 class ComparedFact(NamedTuple):
-    """One property of one cluster entity."""
+    """A single property of a cluster resource, to be compared between two points in time."""
 
     thing: str
     name: str

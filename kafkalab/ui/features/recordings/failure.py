@@ -1,4 +1,4 @@
-"""Opens the page of the application involved in a test failure when the user opens that test's recording."""
+"""When the user opens a recording of a failed test, shows the application that was involved in the failure."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from kafkalab.ui.shell.parts.stage import CLIENT
 def involved_application(cluster: ClusterModel) -> Application | None:
     """Return the application that was most likely involved in a test failure, based on its warnings and errors.
 
-    If no application shows a problem, return the application that ran last. The exception is when the cluster itself has a problem, in
-    which case None is returned.
+    If none of the applications has a problem but the cluster does, return None. If there are no problems at all, return the application
+    that ran last.
     """
     hit_by_rule = {hit.application for hit in cluster.events.find(RuleHit)}
 

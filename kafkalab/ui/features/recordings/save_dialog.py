@@ -21,7 +21,7 @@ from kafkalab.ui.widgets.saving import ask_path
 
 
 class SaveDialog(FormDialog):
-    """Saves everything that was recorded before the user chose the file name."""
+    """The dialog for saving a recording. The file includes everything recorded up to the moment the user chooses a file name."""
 
     def __init__(self, context: WindowContext) -> None:
         note = tr("The file always includes names, addresses and changed configs. It never includes passwords.")
@@ -55,8 +55,7 @@ def save(context: WindowContext, path: Path, *, contents: bool) -> None:
     assert history.recording is not None
     recording, attachment = history.recording.copy(), history.live.attachment
     if context.has_cluster:
-        # Read the initial nodes from the first checkpoint. Only that checkpoint has the list of expected nodes as it was before any
-        # telemetry arrived.
+        # Take the initial nodes from the first checkpoint. It is the only checkpoint whose node list has not been modified by telemetry.
         nodes = history.checkpoints[0].restore().nodes.values()
         recording.about = replace(
             recording.about,

@@ -27,9 +27,7 @@ class FieldTree(ValueTree):
         super().__init__(tr("Fields"))
 
     def show_tree(self, root: JsonNode) -> None:
-        """Show the children of ``root``. The name of ``root`` is the field name that filters use to refer to this data, and may
-        be empty.
-        """
+        """Show the children of ``root``. ``root.name`` identifies this data in filter expressions, and may be empty."""
         self.clear()
         self.setRootIsDecorated(any(child.size for child in root.children))
         self.addTopLevelItems(_items(root, str(root.name)))

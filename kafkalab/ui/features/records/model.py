@@ -37,7 +37,7 @@ CACHED_ROWS_MAX: Final = 4000
 MARGIN_ROWS: Final = 30
 
 Run = tuple[str, str]
-"""A (text, tone) fragment of a cell. The tone is either a theme color or "match" for a search match."""
+"""A piece of a cell's text, as a (text, tone) pair. The tone is the name of a theme color, or "match" to highlight a search result."""
 
 
 class Line(NamedTuple):
@@ -106,7 +106,7 @@ class RecordsModel(QAbstractTableModel):
         self.status_changed.emit()
 
     def number(self, row: int) -> int:
-        """Convert a table row to its row number in the listing."""
+        """Convert a table row index to the corresponding row number in the query results."""
         return row - self.status.tail_rows
 
     def line(self, row: int) -> Line | None:

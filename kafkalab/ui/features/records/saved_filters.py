@@ -57,7 +57,7 @@ class SavedFilters(QPushButton):
         return menu
 
     def _use(self, text: str) -> None:
-        # Replace the text through the selection rather than with setText, so that the user can undo the change.
+        # Select the old text and overwrite it, instead of calling setText, so that the user can undo the change.
         self._field.selectAll()
         self._field.insert(text)
         self._field.setFocus()

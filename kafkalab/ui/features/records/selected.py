@@ -1,4 +1,6 @@
-"""Actions on the selected record: show it in the inspector or a separate window, copy it, save it, or filter by it."""
+"""Actions for the selected record. The user can view the record in the inspector or a separate window, copy it, save it, or create a filter
+from it.
+"""
 
 from __future__ import annotations
 

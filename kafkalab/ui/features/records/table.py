@@ -80,7 +80,7 @@ class RecordsTable(RowTable):
         return range(first, min(self._records.rowCount(), first + self.viewport().height() // ROW_HEIGHT + 2))
 
     def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
-        # Omit the standard table menu entries. They copy the cell text, and this table's cells contain truncated keys and values.
+        # Omit the standard table menu entries. They copy the displayed text, in which keys and values may be truncated.
         self._fill_column_menu(menu.addMenu(tr("Columns")), index.column())
 
     def _show_lines(self) -> None:

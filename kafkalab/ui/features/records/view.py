@@ -105,7 +105,7 @@ class RecordsView(StageView):
             self._show_status()
 
     def reload(self) -> None:
-        """Run the query again on the current log."""
+        """Rerun the query to pick up the latest contents of the log."""
         if not self.isVisible():
             self._subject = None
             return
@@ -164,7 +164,7 @@ class RecordsView(StageView):
         return self.bar.topic, topic.topic_id if topic else None, self.bar.partition, bool(self._context.gateway.access().bootstrap_servers)
 
     def _newer_offsets(self) -> int:
-        """Return the number of offsets appended to the listed partitions since the list was opened."""
+        """Return how far the end offsets of the listed partitions have advanced in total since the query ran."""
         records, topic = self.records, self._context.cluster.topics.get(self.bar.topic)
         if (
             topic is None

@@ -49,7 +49,7 @@ def plain_tip(*lines: str) -> str:
 
 
 def summary(query: RecordQuery, status: Status, *, is_in_time_order: bool = True) -> str:
-    """Summarize how many records were listed or searched, and which offsets contained no record."""
+    """Summarize how many records were listed or searched, and how many offsets were skipped, for example because of compaction."""
     rows, passed, total = status.rows + status.tail_rows, format_count(status.passed), format_count(status.total)
     is_whole = status.passed >= status.total
     if query.filter:

@@ -1,4 +1,6 @@
-"""The request detail view: request, response and raw bytes with linked highlighting, and a timing breakdown."""
+"""The request detail view. It shows the request, the response, their raw bytes and a timing breakdown. Selecting a field highlights its
+bytes, and vice versa.
+"""
 
 from __future__ import annotations
 

@@ -22,7 +22,7 @@ FILTERS: Final = "JSON Lines (*.jsonl);;Wireshark (*.pcapng)"
 
 
 def export_requests(context: WindowContext, rows: list[Row]) -> None:
-    """Ask for a file, and export the rows that were listed at the time of the call."""
+    """Prompt for a file name and export the requests. The export contains the rows that were listed when this function was called."""
 
     def write(path: Path) -> None:
         give_way = GiveWay(context)

@@ -29,7 +29,7 @@ _KEYS: Final = {
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. The capture is not read, and most modules are not imported, until a request list is shown."""
+    """Install the feature. Reading the captured requests and importing most modules are deferred until a request list is first shown."""
     requests = _Requests(context)
     context.add_page(
         Page(REQUESTS, tr("Requests"), requests.heading, order=40, buttons=["requests.export"], primary="rules.add", help_page=HELP_PAGE)

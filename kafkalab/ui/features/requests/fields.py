@@ -25,7 +25,7 @@ class ShownMessage(NamedTuple):
     fields: Sequence[FieldNode] = ()
     data: bytes = b""
     gaps: Sequence[range] = ()
-    """The byte ranges that the capture did not retain."""
+    """The byte ranges that were omitted when the message was captured."""
 
 
 def messages_of(row: Row, say: Voice, decoders: Mapping[str, Decoder]) -> tuple[ShownMessage, ShownMessage]:

@@ -37,7 +37,7 @@ EXAMPLES: Final = {
 
 
 class _Field(FilterField):
-    """The filter field. When the user moves from this field to the request list with the keyboard, the newest row is selected first."""
+    """The filter field. Pressing Down moves to the request list, and selects the newest visible row if nothing is selected yet."""
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         assert isinstance(self._rows, RequestsTable)

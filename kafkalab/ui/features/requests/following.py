@@ -13,8 +13,8 @@ from kafkalab.ui.theme.formats import format_count
 
 
 def trails_of(row: Row | None, chosen: FieldNode | None) -> dict[str, Picked]:
-    """Return the available searches for requests related to ``row``, keyed by action id. ``chosen`` is the record that is selected within
-    that request.
+    """Return the searches that can find requests related to ``row``, keyed by action id. ``chosen`` is the record that the user has
+    selected in that request.
     """
     trails = {}
     if row is not None and (record := record_of(row, chosen)) is not None:

@@ -30,8 +30,8 @@ LANE_WIDTH_MIN: Final = 100
 LOST_GAP: Final = 40
 """In the sequence diagram, the arrow of an undelivered response stops this many pixels short of the client."""
 LOOK_BACK_ROWS: Final = 2_000
-"""How many rows above the visible page to search for requests whose responses fall on the page. Responses to earlier requests are not
-drawn.
+"""A response in the visible area may belong to a request that has scrolled out of view. This limits how many rows back to look for such
+requests. Responses to older requests are not drawn.
 """
 _WITHOUT_ANSWER_LINE: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.NOT_EXPECTED})
 _DASHES: Final = (4.0, 3.0)

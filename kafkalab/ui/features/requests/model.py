@@ -1,4 +1,4 @@
-"""The Qt table model of a request list."""
+"""The Qt table model for the list of captured requests."""
 
 from __future__ import annotations
 
@@ -35,7 +35,9 @@ class RequestsModel(QAbstractTableModel):
         self.rows: list[Row] = []
 
     def set_rows(self, rows: list[Row]) -> None:
-        """Replace the rows. Qt is notified only of the row count, and the table restores its own scroll position and selection."""
+        """Replace the rows. Qt is only told about the change in row count, so the table is responsible for restoring its scroll position
+        and selection.
+        """
         before, after = len(self.rows), len(rows)
         if after > before:
             self.beginInsertRows(NO_PARENT, before, after - 1)

@@ -1,4 +1,4 @@
-"""The dialog that sets the memory limit for the request capture."""
+"""The dialog for setting how much memory captured requests may use."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalab.ui.widgets.form import FormDialog
 
 
 class SizeDialog(FormDialog):
-    """Asks for the capture size. The result is in MB."""
+    """Prompts for the size of the request capture buffer, in MB."""
 
     def __init__(self, parent: QWidget, size_mb: int) -> None:
         note = tr(

@@ -124,13 +124,15 @@ class RequestsTable(RowTable):
         self._show(rows, place_of(first[0], rows) if first else 0)
 
     def show_newest(self) -> None:
-        """Clear the selection and start following the newest rows."""
+        """Clear the selection, scroll to the newest request, and keep scrolling as more requests arrive."""
         self._choose(None)
         self._follows = True
         self._show(self._requests.rows, len(self._requests.rows))
 
     def _default_top_row(self, rows: list[Row]) -> int:
-        """Return the top row index that centers the selected row. If there is no selection, return the index that shows the newest row."""
+        """Return the index of the first visible row, chosen so that the selected row is centered. If nothing is selected, the index is
+        chosen so that the newest row is visible.
+        """
         return len(rows) if self.selected is None else place_of(self.selected, rows) - self._rows_per_page() // 2
 
     def _show(self, rows: list[Row], top: int) -> None:

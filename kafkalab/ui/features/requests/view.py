@@ -142,8 +142,8 @@ class RequestsView(QWidget):
             self._feed.serve(self._listing)
 
     def _reset_rows(self) -> None:
-        """Discard all rows after the user seeks to another time. This includes the visible rows, because those requests may not exist at
-        the new time.
+        """Discard all rows after the user jumps to another point in time. Even the visible rows are discarded, because those requests may
+        not have been sent by then.
         """
         self._shown = None
         if self.picking is None:

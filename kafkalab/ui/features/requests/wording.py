@@ -22,7 +22,7 @@ _TONES: Final = {"plain": Tone.TEXT, "quiet": Tone.MUTED, "warning": Tone.WARN, 
 
 
 class RowWords(NamedTuple):
-    """The text for each column that follows the time column, and the color tone for the response."""
+    """The display text for one captured request, covering every column except the time. Also holds the color used for the response."""
 
     client: str
     node: str

@@ -25,14 +25,14 @@ class Victim(NamedTuple):
     """The target of an injected fault, expressed as conditions that match the requests of a client or group."""
 
     usual: Rule
-    """A fault injection rule that matches the target's most typical requests. The rule does not specify a fault yet."""
+    """A template for a fault injection rule. It matches the requests that the target typically sends, but does not specify a fault."""
     classics: dict[str, dict[str, Any]]
     """The conditions for each applicable preset fault, keyed by preset name."""
 
 
 def of_group(cluster: ClusterModel, group: Group) -> Victim:
-    """Build the rule conditions for injecting a fault into a group. The leader change fault applies to Fetch requests, which have no group
-    id. That fault therefore targets the first member that has an assignment.
+    """Build the rule conditions for injecting a fault into a group. The leader change fault is a special case, because it acts on Fetch
+    requests, which carry no group id. It targets the first member with assigned partitions instead.
     """
     own = {"group": group.group_id}
     if group.is_share_type:
@@ -85,9 +85,7 @@ def _topics(entry: ClientEntry) -> set[str]:
 
 
 def _distinguishing_topic(cluster: ClusterModel, entry: ClientEntry) -> str | None:
-    """Find a topic that identifies this client. This is needed when an application has several producers, or several consumers, with the
-    same client id.
-    """
+    """Find a topic that distinguishes this client from the application's other producers or consumers that have the same client id."""
     used_by_others: set[str] = set()
     for other in entries_of(cluster, entry.key.application):
         is_alike = other.key.client_id == entry.key.client_id and bool(other.writes) == bool(entry.writes)

@@ -58,7 +58,7 @@ class RuleCard(QFrame):
         hbox(*parts, on=self, margins=(DOCK_PADDING, 6, 8, 6), spacing=10)
 
     def show_state(self, state: RuleState) -> None:
-        """Show the current counts."""
+        """Update the counters shown on the rule's card."""
         self._state = state
         for button in (self.edit, self.switch, self.remove):
             button.setEnabled(not self._context.is_past)

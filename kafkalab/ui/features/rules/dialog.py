@@ -61,7 +61,7 @@ class RuleDialog(ChangeDialog):
             super().__init__(context, tr("Edit rule {rule}").format(rule=replaces), tr("Update rule"), note, width=560)
         self._replaces = replaces
         self._exact: dict[tuple[str, object], object] = {}
-        """The exact values of numbers that are rounded for display in the form, keyed by field name and displayed value."""
+        """The form rounds some numbers for display. This maps each (field name, rounded value) pair back to the exact value."""
         self._is_built = False
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         self._add_conditions(start)
@@ -121,7 +121,7 @@ class RuleDialog(ChangeDialog):
 
     def _chooser(self, title: str) -> Chooser:
         field = Chooser(title)
-        # A long name among the choices must not widen the dialog.
+        # Prevent a long name in the drop-down list from making the dialog wider.
         field.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
         return self.add_field(title, field)
 

@@ -125,7 +125,9 @@ def _add_actions(context: WindowContext) -> None:
 
 
 def _add_inject_action(context: WindowContext) -> None:
-    """Add the *Inject fault…* action. It is a submenu in context menus. Its button and palette entry open the same menu."""
+    """Add the *Inject fault…* action. In context menus, it appears as a submenu. Its button and its command palette entry open the same
+    menu as a popup.
+    """
     menu = QMenu(context.window, toolTipsVisible=True)
 
     def fill() -> None:

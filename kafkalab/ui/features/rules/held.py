@@ -79,7 +79,7 @@ COLUMNS: Final[tuple[Column[HeldRow], ...]] = (
 
 
 class HeldEditor(QWidget):
-    """The fields and action buttons of a held request. Pressing Return in a field releases the request."""
+    """The editor for a request that a fault injection rule has paused. Pressing Return in any field lets the request continue."""
 
     ordered = Signal(object)  # emits the command to run, as a Call
 
@@ -176,8 +176,8 @@ class HeldEditor(QWidget):
 
 
 class HeldView(StageView):
-    """The Held page. The oldest request is selected until the user selects a different one. Edits are kept for as long as the request is
-    held.
+    """The Held page, which lists paused requests. The oldest request is selected by default. The user's edits to a request are kept for as
+    long as it remains paused.
     """
 
     def __init__(self, context: WindowContext) -> None:
@@ -197,7 +197,7 @@ class HeldView(StageView):
         column.addWidget(self.empty)
 
     def await_request(self) -> None:
-        """Focus the next held request when it arrives, unless the user has moved the focus by then."""
+        """Move the keyboard focus to the next request that gets paused, unless the user has moved the focus in the meantime."""
         self._is_awaited = True
         self.setFocus()
         self._focus_editor()
@@ -210,7 +210,7 @@ class HeldView(StageView):
         super().refresh()
         cluster = self._context.cluster
         rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
-        # Check the live model as well as the displayed model, so that rewinding does not discard the edits of a request that is still held.
+        # Also check the live model. Otherwise, rewinding would discard the user's edits to a request that is still paused.
         for gone in self._editors.keys() - {
             held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()
         }:

@@ -56,7 +56,7 @@ class Report:
     lines: list[str]
     checked: tuple[Direction, ...] = ()
     required: tuple[Direction, ...] = ()
-    """The directions that the subject's compatibility level enforces."""
+    """The compatibility directions (backward, forward or both) that the subject's compatibility level requires."""
     problems: tuple[Incompatibility, ...] = ()
     failure: str = ""
     """The reason why compatibility could not be checked."""

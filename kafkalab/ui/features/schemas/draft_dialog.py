@@ -1,4 +1,4 @@
-"""The dialog that checks a draft schema against a subject as the user types."""
+"""The dialog for testing a draft schema. It checks the draft's compatibility with a subject as the user types."""
 
 from __future__ import annotations
 

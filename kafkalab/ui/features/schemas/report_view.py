@@ -37,7 +37,7 @@ def schema_editor(name: str, *, is_read_only: bool) -> QPlainTextEdit:
 
 
 class Verdict(QWidget):
-    """The result of the compatibility check in one direction."""
+    """The result of a backward or forward compatibility check."""
 
     def __init__(self, direction: Direction) -> None:
         super().__init__()

@@ -43,7 +43,7 @@ def _load(address: RegistryAddress, name: str, number: int | None, other: int | 
 
 
 class SubjectPanel(QWidget):
-    """Compares the latest version with the previous one until the user chooses other versions."""
+    """Compares two versions of a subject. By default, these are the latest version and the one before it."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__()

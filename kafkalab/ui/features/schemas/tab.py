@@ -41,7 +41,7 @@ class SubjectsTab(QWidget):
         self._is_loading = self._has_failed = self._is_updating = False
         self._names: list[str] = []
         self._wanted: tuple[str, ...] = ()
-        """The subjects to select once the list is up to date, in order of preference."""
+        """Candidate subjects, in order of preference. Once the list has been reloaded, the first one that exists is selected."""
         self._query = LatestCheck(self, context.jobs, self.follow)
         self._timer = QTimer(self, interval=CHECK_INTERVAL_MS)
         self._timer.timeout.connect(self.follow)
@@ -74,7 +74,7 @@ class SubjectsTab(QWidget):
         self._timer.stop()
 
     def show_topic(self, topic: str) -> None:
-        """Filter the list by topic name, and select the topic's value subject or key subject."""
+        """Filter the subjects by topic name, and select the subject for the topic's value or key schema."""
         self.subjects.filter.setText(f"{topic}-")
         self._request_subjects(subject_of(topic, "value"), subject_of(topic, "key"))
 
@@ -94,8 +94,7 @@ class SubjectsTab(QWidget):
         self.panel.update_topic_link()
         polls = revision is None or self._has_failed or bool(self.panel.name and self.panel.loaded is None)
         is_due = revision != self._revision or (polls and time.monotonic() >= self._poll_at_s)
-        # Let in-flight requests finish. If they were restarted on every change, the data would never be displayed for a registry that
-        # changes constantly.
+        # Let in-flight requests finish. If every change restarted them, a constantly changing registry would never finish loading.
         if is_due and not self._is_loading and not self.panel.is_loading:
             self._revision, self._poll_at_s, self._is_loading = revision, time.monotonic() + POLL_INTERVAL_S, True
             self._query.run(lambda job: registry_at(address).subjects(), self._show_subjects, self._fail)

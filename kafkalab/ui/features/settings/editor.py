@@ -30,7 +30,7 @@ from kafkalab.ui.widgets.basic import completer, label, set_role
 
 ASK_INTERVAL_S: Final = 5.0
 STACKED_FROM: Final = 420
-"""The minimum height for stacking the two tables vertically."""
+"""The two tables are stacked vertically only if the editor is at least this tall."""
 _SOURCES: Final[dict[int, str]] = {
     ConfigSource.TOPIC_CONFIG: translatable("this topic"),
     ConfigSource.DYNAMIC_BROKER_CONFIG: translatable("one broker"),
@@ -57,7 +57,7 @@ class SettingsEditor(StageView):
 
     PARTS = (Part.TOPICS, Part.RATES)
     FIRST: ClassVar[tuple[str, ...]]
-    """The configs that are listed first."""
+    """The configs to show at the top of the table."""
 
     def __init__(self, context: WindowContext, second: QWidget) -> None:
         super().__init__()
@@ -134,7 +134,7 @@ class SettingsEditor(StageView):
         self._arrange(is_stacked=self.height() >= STACKED_FROM or self._second.isHidden())
 
     def choose_setting(self, name: str) -> None:
-        """Select a config's row, now or once the configs have loaded."""
+        """Select the row for a config. If the configs are still loading, the row is selected when they arrive."""
         self._name = name
         self.table.setCurrentIndex(QModelIndex())
         self._loaded(self._settings)

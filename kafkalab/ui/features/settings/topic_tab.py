@@ -59,7 +59,7 @@ class TopicSettings(SettingsEditor):
         segments.setVisible(context.cluster.attachment is None)
 
     def refresh(self) -> None:
-        """Refresh the configs and the times in the retention forecast."""
+        """Refresh the configs and the estimated segment deletion times."""
         super().refresh()
         if abs(self._context.cluster.now_ms - self._shown_at_ms) >= FORECAST_INTERVAL_MS:
             self._show()

@@ -27,7 +27,7 @@ def _unit(name: str) -> str:
 
 
 def _unlimited_value(name: str) -> str | None:
-    """The value that disables the config's limit, if any."""
+    """Return the value that means "unlimited" for this config, if there is one."""
     if name.removeprefix("log.").removeprefix("local.") in ("retention.ms", "retention.bytes"):
         return "-1"
     return _LONG_MAX if name in _DEFINITIONS and _DEFINITIONS[name].default == _LONG_MAX else None

@@ -35,19 +35,21 @@ class GraphNode(NamedTuple):
 
 
 class TopologyClues(NamedTuple):
-    """The information from which a topology graph is built. Equal inputs produce equal graphs."""
+    """The inputs for building a topology graph. The same inputs always produce the same graph."""
 
     application_id: str
     subtopologies: tuple[SubtopologyFacts, ...] = ()
     processors: tuple[ProcessorFacts, ...] = ()
-    outputs: tuple[str, ...] = ()  # output topics not attributed to a sub-topology
+    outputs: tuple[str, ...] = ()  # output topics whose sub-topology is unknown
     changelogs: tuple[tuple[str, int], ...] = ()  # (topic, partition count) for changelogs whose sub-topology is unknown
     global_topics: tuple[str, ...] = ()
 
 
 @dataclass(slots=True)
 class TopologyGraph:
-    """A topology graph. Edges show the flow of records, except that an edge to a store means that the processor uses the store."""
+    """A topology graph. An edge normally shows the flow of records. An edge to a state store instead indicates that the processor uses that
+    store.
+    """
 
     nodes: dict[GraphNode, str] = field(default_factory=dict)
     """Maps each node to the topic that holds its records, if any."""
@@ -171,5 +173,5 @@ class _GraphBuilder:
 
 
 def part_order(part: str) -> tuple[bool, int, str]:
-    """Sort key that orders sub-topologies by number, followed by the other graph parts."""
+    """Sort key that puts the sub-topologies first, in numeric order, followed by the other sections of the graph."""
     return not part.isdigit(), len(part), part

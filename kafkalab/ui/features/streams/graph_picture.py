@@ -129,7 +129,9 @@ class GraphPicture(ZoomablePicture):
 
 
 def _path(route: list[Point]) -> QPainterPath:
-    """Build a path of curves that enter and leave each route point vertically. Segments between aligned points are straight."""
+    """Build a curved path through the route's points, with a vertical tangent at each point. Vertically aligned points are joined by a
+    straight line.
+    """
     path = QPainterPath(QPointF(*route[0]))
     *others, (end_x, end_y) = route
     for (x, y), (to_x, to_y) in pairwise([*others, (end_x, end_y - ARROW_PX), (end_x, end_y)]):

@@ -26,7 +26,9 @@ GAP: Final = 16
 LABEL_GAP: Final = 30
 """The gap between two layers when an edge between them is labeled with its rate and lag."""
 SLOPE_MIN, SLOPE_GAP_MAX = 1 / 6, 56
-"""The gap between layers is widened to keep edges from becoming nearly horizontal, because such edges are hard to tell apart."""
+"""Limits for widening the gap between two layers. A wider gap makes the edges steeper, which helps because nearly horizontal edges are hard
+to tell apart.
+"""
 TITLE_HEIGHT: Final = 26
 LANE: Final = 6
 """The spacing between parallel edges."""
@@ -61,7 +63,7 @@ class GraphLayout:
     boxes: dict[GraphNode, NodeBox] = field(default_factory=dict)
     routes: dict[Edge, list[Point]] = field(default_factory=dict)
     frames: dict[str, NodeBox] = field(default_factory=dict)
-    """The bounding box of each graph part's column, keyed by part id."""
+    """The bounding box of each column, keyed by the id of the graph section (such as a sub-topology) that the column contains."""
     width: float = 0.0
     height: float = 0.0
 
@@ -118,7 +120,7 @@ def _lanes(edges: Iterable[tuple[str, GraphNode]], parts: Sequence[str]) -> dict
 class _Column:
     """Lays out one column of the graph.
 
-    :param read: the topics that have a reader. They are placed in the top layer, even if another node writes to them.
+    :param read: the topics that are read by some node. They are placed in the top layer, even if another node writes to them.
     """
 
     def __init__(self, nodes: Sequence[GraphNode], edges: Sequence[Edge], read: set[GraphNode], waypoints_left: int) -> None:
@@ -143,7 +145,7 @@ class _Column:
                 self._below[upper][lower] = self._above[lower][upper] = None
 
     def place(self, left: float, top: float, layout: GraphLayout) -> Point:
-        """Add the boxes and routes. Returns the lower right corner."""
+        """Add this column's node positions and edge routes to ``layout``, and return the column's bottom right corner."""
         centres, cells, y = arrange(self.layers, self._above, self._below, _width, GAP), dict[_Slot, NodeBox](), top
         shift = left - min(centre - _width(slot) / 2 for slot, centre in centres.items())
         for depth, layer in enumerate(self.layers):

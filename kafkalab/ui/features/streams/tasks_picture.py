@@ -41,7 +41,7 @@ class TaskCard:
     active: list[str] = field(default_factory=list)
     standby: list[str] = field(default_factory=list)
     lines: list[tuple[str, float | None]] = field(default_factory=list)
-    """(text, progress) lines that describe task migrations and state restores. Only restores have a progress value."""
+    """Status lines for task migrations and state restoration, as (text, progress) pairs. The progress is set only for state restoration."""
 
     @property
     def chip_rows(self) -> int:

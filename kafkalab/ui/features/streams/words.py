@@ -1,4 +1,4 @@
-"""Describes an application's nodes and tasks, for both the diagrams and the table. Does not use Qt."""
+"""Builds the text that describes a Streams application's topology nodes and tasks in the diagrams and the table. Does not use Qt."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ class ApplicationWords:
         ]
 
     def progress(self, restore: StoreRestore) -> float:
-        """The progress of a restore, from 0 to 1."""
+        """The progress of state store restoration, from 0 to 1."""
         partition = self._cluster.partition(restore.topic, restore.partition)
         start = 0 if partition is None else min(partition.log_start_offset, restore.offset)
         return (restore.offset - start) / (restore.end_offset - start)

@@ -25,8 +25,8 @@ class _SpanFormatter(WindowVoice):
 
 
 def cleaning_words(cluster: ClusterModel, replica: Replica) -> str:
-    """Explain a replica's cleaning status in one to three sentences. Returns an empty string if the broker has not reported the log's
-    state, as on an attached cluster.
+    """Explain a replica's log cleanup status in up to three sentences. Returns an empty string if the broker has not reported the log's
+    state, which is the case for external clusters.
     """
     if replica.outline.check_interval_ms < 0 or not replica.segment_list:
         return ""
@@ -89,7 +89,7 @@ def _tombstones(replica: Replica, now_ms: float) -> str:
 
 
 def oldest_fate(replica: Replica, now_ms: float, bytes_per_second: float = 0.0) -> Fate | None:
-    """The retention forecast for the oldest segment, or None if it was not reported."""
+    """Predict when retention will delete the oldest segment. Returns None if the broker has not reported that segment."""
     if not replica.segment_list or len(replica.segment_list) < replica.segments:
         return None
     return fates(

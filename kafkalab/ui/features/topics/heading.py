@@ -24,8 +24,7 @@ def topic_heading(context: WindowContext) -> Heading:
     """Build the page header, with the topic's partition count, replication settings, size and traffic."""
     if (topic := context.cluster.topics.get(context.topic)) is None:
         return Heading(tr("Topic"))
-    # For an attached cluster, the count may be only an upper bound, because the cluster does not report which records compaction has
-    # removed.
+    # For an external cluster, the count may be too high, because the cluster does not report which records compaction has removed.
     records, is_upper_bound = count_records(topic, may_be_compacted=context.cluster.attachment is not None)
     rate = sum(partition.records.rate for partition in topic.partitions.values())
     facts = (
@@ -40,7 +39,7 @@ def topic_heading(context: WindowContext) -> Heading:
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """Diagnose the topic's most severe client-visible problem."""
+    """Diagnose the most severe problem that affects the topic's clients."""
     if cluster.health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         return None
     topic, tone = cluster.topics[link.name], Tone.WARN

@@ -26,7 +26,7 @@ ALL: Final = -1
 
 
 class TopicView(StageView):
-    """Shows the current topic, starting with its first non-empty partition."""
+    """Shows the log of the selected topic. The first non-empty partition is displayed initially."""
 
     PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS, Part.RATES)
 

@@ -67,7 +67,7 @@ def _rate(field: QLineEdit) -> int | None:
 
 
 class MoveDialog(ChangeDialog):
-    """Previews a reassignment plan, and executes it with a throttle."""
+    """Previews a reassignment plan, and executes it with a replication throttle."""
 
     def __init__(self, context: WindowContext, plan: Plan) -> None:
         note = tr(

@@ -67,7 +67,7 @@ class TopicsOverview(StageView):
         context.gateway.finished.connect(self._invalidate)
 
     def refresh(self) -> None:
-        """Show the current values."""
+        """Update the table with the latest topic metrics."""
         if self._stale:
             self._rows.clear()
         super().refresh()

@@ -68,7 +68,7 @@ class AddPartitionsDialog(ChangeDialog):
 
 
 class Deletion(NamedTuple):
-    """A planned deletion of all records in a partition before the offset ``start``."""
+    """A plan to delete all of a partition's records with offsets below ``start``."""
 
     partition: TopicPartition
     log: range
@@ -160,7 +160,9 @@ class DeleteRecordsDialog(ChangeDialog):
 
 
 def _deletions(client: KafkaClient, topic: str, number: int | None, before: str | None, now_ms: int) -> list[Deletion]:
-    """Compute the deletions for the offset or time in ``before``. If ``before`` is None, delete up to the end of each log."""
+    """Determine which records to delete from each partition, given the cutoff offset or time in ``before``. If ``before`` is None, all
+    records are included.
+    """
     logs = log_ranges(client, partitions_of(client, topic) if number is None else [TopicPartition(topic, number)])
     starts = {partition: log.stop for partition, log in logs.items()}
     if before is not None and is_integer(before):

@@ -35,7 +35,9 @@ def ask_to_delete_records(context: WindowContext, order: Order) -> None:
 
 
 def ask_to_clean(context: WindowContext, order: Order) -> None:
-    """Show what retention and compaction will delete. If there is nothing to delete, the error returned by the broker gives the reason."""
+    """Show what retention and compaction will delete, and ask for confirmation. If there is nothing to delete, send the command without
+    asking, so that the broker's error can explain why.
+    """
     cluster, values = context.cluster, order.asked.values
     topic = cluster.topics.get(values["topic"])
     loss = "" if topic is None else cleaning_loss_words(topic, values["partition"], cluster.groups.values(), cluster.now_ms)

@@ -1,4 +1,4 @@
-"""A grid of partitions and brokers. Each replica is shown as a chip, which can be dragged to another broker."""
+"""A grid with a cell for each partition and broker. Each replica is shown as a small badge, which can be dragged to another broker."""
 
 from __future__ import annotations
 

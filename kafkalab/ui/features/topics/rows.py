@@ -29,7 +29,9 @@ class TopicRow(NamedTuple):
 
 
 def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = None, newest_ms: int = -1) -> TopicRow:
-    """Build a topic's table row. ``retention`` and ``newest_ms`` are fallbacks for an attached cluster, which does not report segments."""
+    """Build a topic's table row. ``retention`` and ``newest_ms`` are used as fallbacks for external clusters, which do not report their
+    segments.
+    """
     under_replicated = leaderless = 0
     size, rate = -1, 0.0
     for partition in topic.partitions.values():

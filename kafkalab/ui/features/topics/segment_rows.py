@@ -18,7 +18,7 @@ from kafkalab.ui.theme.formats import format_ago, format_bytes, format_offset
 
 @dataclass(frozen=True, slots=True)
 class SegmentRow:
-    """A segment, with values derived from its log and the current time."""
+    """The table row for a log segment, including computed values such as its age."""
 
     facts: SegmentFacts
     state: str
@@ -121,5 +121,5 @@ SEGMENT_COLUMNS: Final = (
 
 
 def segment_table(parent: QObject | None = None) -> TableModel[SegmentRow]:
-    """An empty table for :func:`segment_rows`."""
+    """Create an empty table for the rows that :func:`segment_rows` returns."""
     return TableModel(SEGMENT_COLUMNS, lambda row: row.facts.base_offset, lambda row: None, parent)

@@ -1,5 +1,5 @@
-"""The panel below the log view. It shows a partition's retention settings, why the log has not been cleaned yet, and the leader's
-segments.
+"""The panel below the log view. It shows a partition's retention settings and the leader's segments, and explains why the log has not been
+cleaned yet.
 """
 
 from __future__ import annotations

@@ -22,13 +22,11 @@ RATE_MAX: Final = 50_000
 STEPS: Final = 200
 ACKS: Final = ("0", "1", "all")
 SETTLE_MS: Final = 250
-"""The debounce delay between the last slider movement and applying the new rate."""
+"""How long to wait after the slider stops moving before applying the new rate."""
 
 
 def rate_of(step: int) -> int:
-    """Convert a slider position to a rate. The scale is logarithmic, so that rates of both 10 and 10,000 records per second can be set
-    precisely.
-    """
+    """Convert a slider position to a rate. The scale is logarithmic, so that 10 records per second is as easy to select as 10,000."""
     rate: float = RATE_MIN * (RATE_MAX / RATE_MIN) ** (step / STEPS)
     if rate < 20:
         return round(rate)
@@ -120,7 +118,7 @@ class TrafficControls(QWidget):
         self._error.setVisible(bool(problem))
 
     def set_rate(self, rate: int) -> None:
-        """Set the rate in the controls."""
+        """Update the controls to show the given rate."""
         self._rate.setValue(rate)
 
     def _on_slider_moved(self, step: int) -> None:

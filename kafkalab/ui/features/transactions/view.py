@@ -1,4 +1,4 @@
-"""The transactions view, which lists each transactional id, its latest transaction, and the consumers that the transaction blocks."""
+"""The transactions view. For each transactional id, it shows the latest transaction and any consumers blocked by it."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class TransactionRow:
 
     transaction: Transaction
     held_records: int
-    """The number of committed records that this transaction holds back from READ_COMMITTED consumers."""
+    """The number of committed records that READ_COMMITTED consumers cannot read until this transaction completes."""
     is_held_long: bool
     now_ms: float
 

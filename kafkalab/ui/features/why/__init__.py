@@ -1,3 +1,3 @@
-"""The *Why?* feature. It uses recorded events to explain what caused an election, a rebalance, an error, or a count in the ledger (such as
-lost records).
+"""The *Why?* feature. It uses recorded events to explain the cause of an election, a rebalance or an error. It also explains ledger totals,
+such as the number of lost records.
 """

@@ -31,7 +31,7 @@ from kafkalab.ui.model.why import CountOf, EntryOf, ErrorOf, Moment, Question
 
 
 class Answer(NamedTuple):
-    """An explanation, consisting of a subject, a chain of causes and suggested actions."""
+    """A *Why?* explanation. It holds the item being explained, the chain of events that caused it, and suggested actions."""
 
     title: str
     steps: tuple[ChainStep, ...]

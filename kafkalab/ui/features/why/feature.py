@@ -1,4 +1,4 @@
-"""Shows *Why?* explanations in the inspector, and adds the action for the selected item."""
+"""Adds the *Why?* action, which explains the selected item in the inspector."""
 
 from __future__ import annotations
 

@@ -31,14 +31,14 @@ from kafkalab.ui.widgets.painting import colour, pen
 DOT: Final = QPointF(8, 13)
 DOT_RADIUS: Final = 3.5
 REPORTED_WITHIN_MS: Final = 600.0
-"""Some steps of an explanation have no corresponding event, so their effect appears in the model only after the next periodic telemetry
-update. When the user clicks such a step, the UI seeks this far past the step's time.
+"""When the user clicks an explanation step that has no corresponding event, the UI seeks to this many ms after the step. The effect of such
+a step is not visible until the next periodic telemetry update.
 """
 
 
 def _line(text: str, role: str = "") -> QLabel:
     made = label(text, role, wrap=True)
-    # A long name without spaces must not widen the dock.
+    # Prevent a long name that cannot be wrapped from making the dock wider.
     made.setMinimumWidth(1)
     return made
 

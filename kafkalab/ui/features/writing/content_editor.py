@@ -45,7 +45,8 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
             text = json_beginning(decoded.data, EDITED_LENGTH_MAX + 1, indent=2)
         line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
-        # The decoder reports the format as hex if the decoded data could not be encoded again, as with Protobuf data that has no schema.
+        # The decoder falls back to hex if the decoded text could not be converted back to bytes, for example for Protobuf data without a
+        # schema.
         if kind is FormatKind.HEX or _CHANGED_BY_QT.search(shown.text):
             shown = Typed(HEX.decode(content).text, HEX.choice)
         if len(shown.text) <= EDITED_LENGTH_MAX:
@@ -134,7 +135,7 @@ class ContentEditor(QWidget):
     def insert_example(self) -> None:
         def insert(example: str) -> None:
             if self._as_typed() == typed:
-                # Replace the text through the selection rather than with setPlainText, so that the user can undo the change.
+                # Select the old text and overwrite it, instead of calling setPlainText, so that the user can undo the change.
                 self.text.selectAll()
                 self.text.insertPlainText(example)
 

@@ -34,7 +34,7 @@ class ExportDialog(RecordsDialog):
         self._formats = formats
         self._count = 0
         self._replaced: Path | None = None
-        """The existing file for which an overwrite warning has already been shown."""
+        """The file that the user has already been warned about overwriting."""
         self.source = Chooser(tr("Records to export"))
         self.source.addItems([source.title for source in sources])
         self.kind = Chooser(tr("Format"))
@@ -84,7 +84,7 @@ class ExportDialog(RecordsDialog):
             self.conclude(f"{explain(error)}\n{tr('No file was written.')}", "warn" if isinstance(error, Cancelled) else "error")
 
     def _path(self) -> Path | None:
-        """The entered path, with the extension of the selected format."""
+        """Return the path that the user entered, with the file extension for the selected export format."""
         path, suffix = self.file.path(), _SUFFIXES[self.kind.currentIndex()]
         if path is None or os.path.isdir(path):
             return None

@@ -1,4 +1,4 @@
-"""A table of the first records that would be sent."""
+"""A table that previews the first few records before they are sent."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ Rows = list[tuple[str, ...]]
 
 
 def preview_rows(records: Iterable[NewRecord], key_format: FormatChoice, value_format: FormatChoice) -> Rows:
-    """Decode the exact bytes that would be sent. May block."""
+    """Build the preview rows by decoding the exact bytes that would be sent. This call may block."""
     automatic = open_format(FormatChoice())
     keys, values = (automatic if choice.kind is FormatKind.TEXT else open_format(choice) for choice in (key_format, value_format))
     return [

@@ -25,7 +25,7 @@ INDENT: Final = "\u2003"
 class ZnodeRow(NamedTuple):
     path: str
     name: str  # The name, indented and with an expand marker. Search results use the full path instead.
-    first_seen: ZnodeLevel  # fallback to display if the znode is deleted before a rebuild
+    first_seen: ZnodeLevel  # displayed if the znode is deleted before the rows are next rebuilt
 
 
 def parent_of(path: str) -> str:
@@ -95,7 +95,7 @@ class ZnodeTree(RowTable):
         return self._cluster.ensemble.znode(row.path) or row.first_seen
 
     def search(self, text: str) -> None:
-        """Filter the znodes. Empty text restores the tree, expanded down to the selected znode."""
+        """Filter the znodes. Passing an empty string restores the tree view and expands it to reveal the selected znode."""
         self._words, path = text.casefold().split(), self.current_path
         while path := parent_of(path) if not self._words else "":
             self._open.add(path)

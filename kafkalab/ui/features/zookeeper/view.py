@@ -120,7 +120,9 @@ class ZooKeeperView(StageView):
         self.search.setText(words)
 
     def apply(self, changes: ChangeSet) -> None:
-        """Apply model changes. Displayed times are updated on every sample, but the tree is reloaded only when znodes have changed."""
+        """Apply model changes. The displayed times are refreshed on every periodic update, but the tree is reloaded only when znodes have
+        changed.
+        """
         self._is_tree_stale |= Part.ZNODES in changes
         super().apply(changes)
 

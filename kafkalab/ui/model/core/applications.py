@@ -18,7 +18,9 @@ record counts arrive at irregular intervals.
 IDLE_AFTER_MS: Final = 5_000.0
 """An application's record rate drops to zero if its record count has not changed for this long. A longer timeout applies at low rates."""
 SPARSE_RATE_MAX: Final = 1.5
-"""Rates below this many records per second are averaged over a longer period, so that the displayed decimal is stable."""
+"""Rates below this many records per second are averaged over a longer period, so that the digit after the decimal point does not keep
+changing.
+"""
 
 
 @dataclass(slots=True)
@@ -28,7 +30,7 @@ class TopicTraffic:
     rate: float = 0.0  # records per second
     is_estimate: bool = False  # the rate was estimated from byte counts, not record counts
     lag: int | None = None  # None for a producer, or if the read position is unknown
-    counts: tuple[tuple[float, int], ...] = ()  # (time, record count) for each recent change of the count
+    counts: tuple[tuple[float, int], ...] = ()  # a (time, record count) pair for each recent change in the count
 
     def count(self, records: int, now_ms: float) -> None:
         """Update the rate from the total number of records so far."""
@@ -56,11 +58,11 @@ class Application:
 
     name: str
     library: str = ""
-    summary: ApplicationSummary | None = None  # None in older recordings, in attached clusters and while request capture is off
+    summary: ApplicationSummary | None = None  # None for older recordings, for external clusters, and while request capture is off
     connections: tuple[ConnectionKey, ...] = ()  # the open connections
     instances: tuple[str, ...] = ()  # the pids or addresses of the running instances
     client_ids: frozenset[str] = frozenset()
-    groups: tuple[str, ...] = ()  # existing groups that the application joined or committed to, sorted
+    groups: tuple[str, ...] = ()  # sorted ids of the existing groups that the application has joined or committed offsets for
     writes: dict[str, TopicTraffic] = field(default_factory=dict)  # keyed by topic name
     reads: dict[str, TopicTraffic] = field(default_factory=dict)
     seen_ms: float = 0.0  # when the application was last seen running
@@ -79,7 +81,7 @@ class Application:
 
     @property
     def runs(self) -> int:
-        """The number of instances that have started, including the running instances."""
+        """The total number of instances started so far, including those that are still running."""
         return self.instances_seen if self.summary is None else self.summary.runs
 
     @property

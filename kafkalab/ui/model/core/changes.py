@@ -9,22 +9,22 @@ from kafkalab.engine.common.ids import TopicPartition
 
 
 class Part(StrEnum):
-    """A part of the model that views watch."""
+    """A part of the cluster model that views can monitor for changes."""
 
     NODES = "nodes"  # a node was added, or its state or address changed
-    QUORUM = "quorum"  # a vote, or a member's state, epoch or leader; also ZooKeeper sessions and the ZooKeeper-mode controller
+    QUORUM = "quorum"  # quorum votes; a member's state, epoch or leader; ZooKeeper sessions; or the controller in ZooKeeper mode
     # Changes that affect only the members' high watermarks, log end offsets, zxids or remaining session times.
     QUORUM_OFFSETS = "quorum_offsets"
     ZNODES = "znodes"  # znodes or their watches
     TOPICS = "topics"  # a topic was created, deleted or reconfigured
     PARTITIONS = "partitions"  # partition leaders, ISRs or replica roles
     REPLICAS = "replicas"  # only replica offsets and sizes
-    CLIENTS = "clients"  # clients or their connections were added, removed or broken
+    CLIENTS = "clients"  # a client or connection was added or removed, or a connection failed
     APPLICATIONS = "applications"  # applications and their instances, topics and groups; for rates and lag, see RATES
     CONNECTIONS = "connections"  # a connection was opened, closed or updated
-    RATES = "rates"  # a new sample of all rates (a few times a second)
+    RATES = "rates"  # all rates were recalculated, which happens a few times per second
     GROUPS = "groups"  # group state, members or assignment
-    LAG = "lag"  # committed offsets and lag (with each sample)
+    LAG = "lag"  # committed offsets and lag, updated whenever the rates are sampled
     TRANSACTIONS = "transactions"  # a transaction, or a partition blocked by a transaction
     TIMELINE = "timeline"  # rows were added, or recent rows were updated
     FAILOVER = "failover"  # the leadership periods or time markers in the failover view
@@ -61,7 +61,7 @@ class ChangeSet:
     """True if the model jumped to another point in time, possibly an earlier one. All objects in the model have then been replaced."""
 
     def add(self, later: ChangeSet) -> None:
-        """Merge in a later change set, except for its timeline rows."""
+        """Merge a later change set into this one. Changes to timeline rows are not merged."""
         self.parts |= later.parts
         self.nodes |= later.nodes
         self.topics |= later.topics
@@ -85,7 +85,7 @@ class ChangeSet:
         self.partitions.add(tp)
 
     def touch_client(self, key: str) -> None:
-        """Record that a client was added or removed, or that its connections to nodes were added, removed or broken."""
+        """Record that a client was added or removed, or that one of its connections opened, closed or failed."""
         self.parts.add(Part.CLIENTS)
         self.clients.add(key)
 

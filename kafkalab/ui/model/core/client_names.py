@@ -12,7 +12,7 @@ from kafkalab.ui.language import tr
 _DEFAULT_CLIENT_IDS: Final = re.compile(
     r"(rdkafka|kcat|kafkacat|(producer|consumer)-\d+|kafka-python.*|aiokafka.*|sarama|kgo|kafkajs|console-(producer|consumer))?"
 )
-"""Default client ids of libraries and of Kafka's own tools."""
+"""The client ids that client libraries and Kafka's own tools use by default."""
 
 
 def is_default_id(client_id: str) -> bool:

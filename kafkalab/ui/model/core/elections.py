@@ -1,4 +1,4 @@
-"""Elections of partition leaders and of the active controller: why they were held, and how the leader was chosen."""
+"""Describes partition leader elections and controller elections, including what triggered them and how the winner was chosen."""
 
 from __future__ import annotations
 
@@ -72,12 +72,12 @@ class LeaderElection:
     epoch: int
     method: str  # a key of :data:`METHODS`, or empty if it was not reported
     cause: str
-    gap_ms: float = -1.0  # leaderless time before this election; -1 if none was observed
+    gap_ms: float = -1.0  # how long the partition had no leader before this election; -1 if no gap was observed
     lost: int = -1  # number of committed records missing on the new leader; -1 if unknown
 
     @property
     def sign(self) -> Method:
-        """The label and tone of the election method."""
+        """The label and color used to display the election method."""
         return METHODS.get(self.method, Method(translatable("elected"), Tone.TEXT))
 
     @property
@@ -86,7 +86,7 @@ class LeaderElection:
         return self.method in ("unclean", "last known leader")
 
     def with_loss(self, lost: int) -> LeaderElection:
-        """A copy of the election that records the loss of at least ``lost`` records."""
+        """Return a copy of this election, updated to show that at least ``lost`` records were lost."""
         return replace(self, lost=max(lost, self.lost))
 
     @property
@@ -101,7 +101,7 @@ class LeaderElection:
 
 @dataclass(frozen=True, slots=True)
 class QuorumElection:
-    """The details of an election of the active controller."""
+    """The details of a controller election."""
 
     at_ms: float
     leader: int

@@ -31,7 +31,7 @@ class OpenSession(NamedTuple):
 
 
 class SessionSign(NamedTuple):
-    """The display text and tone for a ZooKeeper session's state."""
+    """The text and color used to display a ZooKeeper session's state."""
 
     words: str
     tone: Tone
@@ -81,7 +81,7 @@ class Ensemble:
         )
 
     def role_of(self, node_id: int) -> tuple[str, Tone]:
-        """Return the label and tone for the role that a running server reports."""
+        """Return the label and color for the role that a running ZooKeeper server reports."""
         member = self.members[node_id]
         role = tr(_ROLES[member.state])
         if node_id == self.leader_id:

@@ -56,12 +56,12 @@ class Node:
     broker_epoch: int = -1
     fenced: bool = False
     fenced_at_ms: float = -1.0  # when the broker was fenced; -1 if it was never fenced or has since been unfenced
-    has_replicas: bool = False  # considers internal topics too, unlike the three counts below
+    has_replicas: bool = False  # includes replicas of internal topics, which the three counts below exclude
     leads: int = 0  # number of partitions that this node currently leads
     hosts: int = 0  # number of partitions with a replica on this node
     in_sync: int = 0  # number of partitions whose ISR includes this node, as leader or follower
-    produced: RateMeter = field(default_factory=RateMeter)  # record bytes per second appended for clients
-    fetched: RateMeter = field(default_factory=RateMeter)  # record bytes per second sent to consumers
+    produced: RateMeter = field(default_factory=RateMeter)  # rate at which records from producers are appended, in bytes per second
+    fetched: RateMeter = field(default_factory=RateMeter)  # rate at which records are sent to consumers, in bytes per second
     client_in: RateMeter = field(default_factory=RateMeter)
     client_out: RateMeter = field(default_factory=RateMeter)
     clock_offset_s: float = 0.0  # how far the node's wall clock has been shifted forward
@@ -70,7 +70,7 @@ class Node:
     requests: RateMeter = field(default_factory=RateMeter)
     connections: int = 0
     reported_at_ms: float = 0.0  # when the node last reported its counters
-    reports_since_ms: float = 0.0  # the time since which the node has reported its counters without interruption
+    reports_since_ms: float = 0.0  # when the node last started or resumed reporting its counters
     bad_input: tuple[tuple[str, int], ...] = ()
     logs: LogsLevel | None = None  # progress of opening logs at startup, or of closing them at shutdown
     obstacle: str = ""  # why a starting broker cannot register, in a few words
@@ -193,7 +193,7 @@ class Replica:
     size_bytes: int = 0
     segments: int = 0
     segment_list: tuple[SegmentFacts, ...] = ()  # the newest segments, in offset order
-    first_dirty_offset: int = -1  # The start of the uncompacted section, or -1 if the log is not compacted.
+    first_dirty_offset: int = -1  # the offset at which the uncompacted part of the log starts; -1 if compaction is not enabled
     empty_offsets: int = 0  # number of offsets whose records were removed by compaction; -1 if not counted
     retention: RetentionFacts = KEPT_FOR_EVER  # the retention configs
     outline: OutlineLevel = NO_OUTLINE  # leader epochs, transactions, offset gaps and log cleaner state
@@ -223,11 +223,11 @@ class Partition:
     election: LeaderElection | None = None  # the latest observed election
     elected_at_ms: float = -1.0  # when the current leader was elected; -1 if the election was not observed
     leader_lost_at_ms: float = -1.0  # When the leader's node became unavailable, or -1 if the leader is available or has been replaced.
-    is_leader_unaware: bool = False  # the elected broker is running but does not act as leader yet
-    # When the current wait for the high watermark to advance started; -1 if there are no uncommitted records.
+    is_leader_unaware: bool = False  # the broker that was elected leader is running but has not taken over yet
+    # When uncommitted records started waiting for the high watermark to advance, or -1 if all records are committed.
     uncommitted_since_ms: float = -1.0
     is_stalled: bool = False  # records have remained uncommitted long enough to affect producers
-    awaited_offset: int = -1  # the offset used to measure commit latency; -1 if none
+    awaited_offset: int = -1  # commit latency is the time until the high watermark reaches this offset; -1 if not measuring
     awaited_since_ms: float = -1.0
     slow_commit_ms: float = 0.0  # duration of the latest commit if it was slow, otherwise 0
     slow_commit_at_ms: float = -1.0
@@ -268,7 +268,7 @@ class Partition:
         """Return the symbol shown next to a replica's role.
 
         The symbol is + while the replica is being added, and − while it is being removed. E marks an eligible leader replica, and L marks
-        the last leader. T marks a leader on which an open transaction blocks READ_COMMITTED consumers.
+        the last known leader. T marks the leader if an open transaction is blocking READ_COMMITTED consumers.
         """
         if self.is_held_long and node_id == self.serving_leader:
             return "T"
@@ -292,7 +292,7 @@ class Partition:
 
     @property
     def leader_replica(self) -> Replica | None:
-        """The leader replica, which defines the partition's offsets."""
+        """The leader replica. The partition's offsets are read from this replica."""
         return self.replicas.get(self.leader)
 
     @property
@@ -325,7 +325,7 @@ class Topic:
     name: str
     topic_id: str = ""
     order: int = 0  # sort key for topic lists
-    colour: int = -1  # index into the topic colors, assigned in creation order; -1 for internal topics, which are drawn muted
+    colour: int = -1  # index into the topic colors, assigned in creation order; -1 for internal topics, which use a muted color
     internal: bool = False
     min_insync_replicas: int = 1
     replication_factor: int = 1
@@ -379,7 +379,7 @@ class ClientLink:
 
     node_id: int
     connections: int = 0
-    produce_rate: float = 0.0  # record bytes per second
+    produce_rate: float = 0.0  # rate at which records are produced, in bytes per second
     fetch_rate: float = 0.0
     lost_at_ms: float = -1.0  # when the client's last connection to the node closed
     broken: bool = False  # the client was connected when the node became unavailable
@@ -422,9 +422,9 @@ class Client:
 
 @dataclass(slots=True)
 class PeerLink:
-    """Replication from one broker to another: the follower's connections to the leader's node."""
+    """The replication connections from a follower broker to a leader broker."""
 
-    leader_id: int  # the node that accepted the connections; records flow from here
+    leader_id: int  # the leader, which accepted the connections and sends the records
     follower_id: int
     connections: int = 0
     rate: float = 0.0  # bytes per second
@@ -441,7 +441,7 @@ class GroupPartition:
     metadata: str = ""
     sampled: tuple[int, int] = (-1, -1)  # the committed offset and the high watermark from which the lag was computed
     lag: int = 0  # records between the committed offset and the high watermark, as of the last sample
-    lag_ms: float = 0.0  # the time since ``behind_since_ms``
+    lag_ms: float = 0.0  # how long the group has been lagging, measured from ``behind_since_ms``
     behind_since_ms: float = -1.0  # When the high watermark passed the committed offset, or -1 if there is no lag.
     member_id: str = ""  # the member that this partition is assigned to; empty if unassigned
     lag_changes: Trail = field(default_factory=partial(Trail, "dqd", HISTORY_POINTS_MAX))  # rows of (time, lag, behind_since_ms)
@@ -467,7 +467,7 @@ class Group:
     # Partitions that are assigned to a member or have a committed offset.
     partitions: dict[TopicPartition, GroupPartition] = field(default_factory=dict)
     lag: int = 0
-    lag_ms: float = 0.0  # the maximum over all partitions
+    lag_ms: float = 0.0  # the largest time lag on any of the group's partitions
     is_lag_ms_lower_bound: bool = False  # True if the lag includes records that were written before the app started sampling
     rebalance_began_ms: float = -1.0  # when the current rebalance started; -1 if the group is not rebalancing
     is_orphaned: bool = False  # the coordinator is unavailable and not yet replaced; the other fields keep their last values
@@ -513,7 +513,7 @@ class Group:
 
     @property
     def sign(self) -> Sign:
-        """The glyph, label and tone for the current state."""
+        """The symbol, label and color used to display the current state."""
         return NO_COORDINATOR if self.is_orphaned else GROUP_SIGNS.get(self.state, Sign("●", self.state.lower(), Tone.TEXT))
 
     @property
@@ -548,7 +548,7 @@ class Transaction:
 
     @property
     def sign(self) -> Sign:
-        """The glyph, label and tone for the current state."""
+        """The symbol, label and color used to display the current state."""
         return TRANSACTION_SIGNS.get(self.state, Sign("●", self.state.lower(), Tone.TEXT))
 
     @property

@@ -1,7 +1,7 @@
-"""Tracks partition and quorum leadership over time, including two kinds of interruption.
+"""Tracks partition and quorum leaders over time, and the periods during which writes were interrupted.
 
 A *gap* is a period without a leader, during which no write can succeed. It starts when the leader's node goes down, even if the controller
-has not noticed yet. It ends when a new leader is committed.
+has not noticed yet. It ends when the controller commits the election of a new leader.
 
 A *wait* is a period in which the partition has a leader, but acks=all writes are not acknowledged because an ISR follower is unavailable.
 It starts with the first record that the follower fails to fetch. It ends when the follower's removal from the ISR is committed.
@@ -22,8 +22,8 @@ from kafkalab.ui.theme.formats import format_ms
 BANDS_PER_ROW_MAX: Final = 128
 MARKS_MAX: Final = 256
 ELECTIONS_WINDOW_MS: Final = 1_000.0
-"""Elections that happen within this time after a broker is fenced are attributed to the fencing. The failover view shows the election count
-on the fencing event's marker.
+"""Leader elections within this time after a broker is fenced are assumed to result from the fencing. The failover view shows the number of
+these elections on the marker for the fenced broker.
 """
 FIRST_WRITE_WINDOW_MS: Final = 10_000.0
 
@@ -66,7 +66,7 @@ class Wait:
 
 @dataclass(slots=True)
 class Mark:
-    """A time marker drawn across all rows of the failover view."""
+    """A marker that shows when an event happened. It is drawn across all rows of the failover view."""
 
     at_ms: float
     label: str
@@ -98,13 +98,13 @@ class FailoverHistory:
         self.waits: dict[TopicPartition, list[Wait]] = {}
         self.quorum: list[Band] = []
         self.ensemble: list[Band] = []
-        self.controller: list[Band] = []  # the brokers that were the controller in ZooKeeper mode
+        self.controller: list[Band] = []  # the history of which broker was the controller, in ZooKeeper mode
         self.marks: list[Mark] = []
         self._changed = False
         self._fencing: Mark | None = None
         self._fencing_words = ""
         self._elections = 0
-        self._written: tuple[float, float] | None = None  # (earliest, latest) time at which a new leader resumed writes
+        self._written: tuple[float, float] | None = None  # when the first and the last of the new leaders started acknowledging writes
 
     def take_changed(self) -> bool:
         """Whether anything changed since the last call."""
@@ -134,8 +134,8 @@ class FailoverHistory:
         """Record that acks=all writes are now blocked. ``silent`` lists the unresponsive ISR members that block them, if known."""
         row = self.waits.setdefault(tp, [])
         if row and row[-1].end_ms < 0:
-            # Extend the current blocked period instead of starting another. Producers experience one continuous wait, no matter how many
-            # replicas cause it.
+            # Writes are already blocked, so extend the existing period instead of starting a new one. Producers see one continuous delay,
+            # no matter how many replicas cause it.
             together = {*row[-1].silent, *silent}
             if len(together) > len(row[-1].silent):
                 row[-1].silent = tuple(sorted(together))
@@ -165,8 +165,8 @@ class FailoverHistory:
         return _extend(self.quorum, leader, epoch, at_ms)
 
     def lead_row(self, row: list[Band], leader: int | None, epoch: int, at_ms: float) -> None:
-        """Record the new holder of a cluster-wide role, such as the controller. ``row`` is the role's leadership history, which starts with
-        its first leader. Pass None as ``leader`` if a migration removed the role.
+        """Record that a node took over a cluster-wide role, such as the controller. ``row`` is the history of that role, and stays empty
+        until the first leader is elected. Pass None as ``leader`` if a migration removed the role.
         """
         is_open = bool(row) and row[-1].end_ms < 0
         if leader is None and is_open:
@@ -237,8 +237,8 @@ class FailoverHistory:
         self._changed = True
 
     def mark_fenced(self, at_ms: float, words: str, link: Link) -> None:
-        """Add an event marker for a fenced broker. The marker's label is later extended with the resulting elections and the time at which
-        writes resumed.
+        """Add an event marker for a fenced broker. Its label is updated later to show the resulting leader elections and when writes
+        resumed.
         """
         self._fencing = self.mark(at_ms, words, Tone.WARN, link)
         self._fencing_words = words
@@ -246,7 +246,7 @@ class FailoverHistory:
         self._written = None
 
     def count_election(self, at_ms: float) -> None:
-        """Count an election. If it happened shortly after a broker was fenced, it is included in the election count on the fencing event's
+        """Count a leader election. If a broker was fenced shortly before, the election is added to the total shown on that broker's
         marker.
         """
         mark = self._fencing
@@ -255,8 +255,8 @@ class FailoverHistory:
             self._describe_fencing(mark)
 
     def count_first_write(self, at_ms: float) -> None:
-        """Record that a newly elected leader has acknowledged its first write. The marker for the most recently fenced broker shows the
-        times of the earliest and latest such acknowledgments.
+        """Record that a newly elected leader has acknowledged its first write. The marker for the most recently fenced broker shows when
+        the first and the last of the new leaders did so.
         """
         mark = self._fencing
         if mark is None or not self._elections or not 0 <= at_ms - mark.at_ms <= FIRST_WRITE_WINDOW_MS:

@@ -45,7 +45,9 @@ def describe_offset(seconds: float) -> str:
 
 @dataclass(frozen=True, slots=True)
 class TroubledLink:
-    """A network link with an injected fault. ``a`` is the node with the lower id; clients are always ``b``."""
+    """A network link with an injected fault. Between two nodes, ``a`` is the lower node id. Between a node and the clients, ``b`` is always
+    the clients.
+    """
 
     a: int
     b: int
@@ -94,7 +96,7 @@ class TroubledLink:
         )
 
     def short(self, party: int) -> str:
-        """The fault as seen from one end: ``cut``, ``→ cut``, ``← 100 ms late``."""
+        """A short description of the fault as seen from one end of the link, such as ``cut``, ``→ cut`` or ``← 100 ms late``."""
         if self.is_alike and self.forth is not None:
             return describe_direction(self.forth)
         out, back = (self.forth, self.back) if party == self.a else (self.back, self.forth)

@@ -1,4 +1,4 @@
-"""Generic steps of a layered graph layout. They are independent of the graph's direction and appearance."""
+"""Helper functions for layered graph layout. They do not depend on the graph's orientation or on how it is drawn."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def arrange(
 
 
 def depths_of(nodes: Sequence[T], edges: Sequence[tuple[T, T]]) -> dict[T, int]:
-    """Return the length of the longest path to each node. Paths are not followed beyond the point where they enter a cycle."""
+    """Return the length of the longest path to each node. The search stops following a path when it detects a cycle."""
     depths, awaited = dict.fromkeys(nodes, 0), dict.fromkeys(nodes, 0)
     successors: defaultdict[T, list[T]] = defaultdict(list)
     for start, end in edges:
@@ -64,7 +64,7 @@ def _spread(wanted: Sequence[float], widths: Sequence[float], gap: float) -> lis
     packed = [0.0]
     for previous, other in pairwise(widths):
         packed.append(packed[-1] + (previous + other) / 2 + gap)
-    pools: list[tuple[float, int]] = []  # groups of touching items: (total shift from ``packed``, item count)
+    pools: list[tuple[float, int]] = []  # runs of items that touch each other, as (sum of their shifts from ``packed``, item count)
     for centre, offset in zip(wanted, packed, strict=False):
         total, count = centre - offset, 1
         while pools and pools[-1][0] / pools[-1][1] > total / count:

@@ -16,7 +16,7 @@ from kafkalab.ui.language import tr, translatable
 CONNECT: Final = "Connect"
 """The key of the page that lists connectors."""
 SCHEMAS: Final = "Schemas"
-"""The key of the page that lists the subjects of the schema registry."""
+"""The key of the page that lists the subjects in the schema registry."""
 
 
 class LinkKind(StrEnum):
@@ -37,7 +37,7 @@ class LinkKind(StrEnum):
     FAILOVER = "failover"
     LINK = "link"
     PLACE = "place"
-    FINDING = "finding"  # used only by the buttons of a diagnosis, because findings cannot be selected
+    FINDING = "finding"  # findings cannot be selected, so only the buttons in a diagnosis use this kind
 
 
 _NAMES: Final = {
@@ -61,7 +61,9 @@ _NAMES: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """A reference to a cluster entity. Use the named constructors; fields that a kind does not need keep their defaults."""
+    """A reference to a cluster entity. Create links with the factory methods. Fields that do not apply to the entity type keep their
+    default values.
+    """
 
     kind: LinkKind
     name: str = ""  # topic, group id, transactional id, application, or the key of a client in ``ClusterModel.clients``
@@ -69,7 +71,7 @@ class Link:
     node_id: int = -1
     connection_id: int = -1
     other_id: int = -1  # the other endpoint of a network link, where -1 means all clients
-    row: str = ""  # for a list page: the name of one of its rows
+    row: str = ""  # the name of the target row, if the link points to a list page
 
     @classmethod
     def cluster(cls) -> Link:
@@ -88,7 +90,7 @@ class Link:
 
     @classmethod
     def schema_subject(cls, name: str) -> Link:
-        """Link to a subject of the schema registry."""
+        """Link to a subject in the schema registry."""
         return cls(LinkKind.PLACE, name=SCHEMAS, row=name)
 
     @classmethod
@@ -163,7 +165,7 @@ class Link:
 
     @property
     def topic_partition(self) -> TopicPartition | None:
-        """The partition, for links to partitions and replicas."""
+        """The partition that this link refers to. Applies only to partition and replica links."""
         if self.kind in (LinkKind.PARTITION, LinkKind.REPLICA):
             return TopicPartition(self.name, self.partition)
         return None

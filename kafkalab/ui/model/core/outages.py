@@ -19,15 +19,15 @@ class Outage:
 
     at_ms: float
     writers: frozenset[str] = frozenset()  # client ids that were producing when the outage started
-    led_after_ms: float = -1.0  # time until all affected partitions had a new leader; -1 if pending or none were affected
+    led_after_ms: float = -1.0  # time until every affected partition had a new leader; -1 if still waiting or if no partition was affected
     written_after_ms: float = -1.0  # time until any new leader acknowledged a write; -1 if none has yet
     last_written_after_ms: float = -1.0  # time until the last affected producer could write again
     first_client: str = ""
     last_client: str = ""
 
     def write_acknowledged(self, after_ms: float, client: str) -> bool:
-        """Record how long after the outage a new leader acknowledged its first write. Returns True if this is the shortest or the longest
-        such delay so far.
+        """Record the delay between the start of the outage and a new leader's first acknowledged write. Returns True if this is the
+        shortest or the longest delay so far.
         """
         is_first = not 0 <= self.written_after_ms <= after_ms
         is_last = after_ms > self.last_written_after_ms
@@ -58,7 +58,9 @@ class Outages:
             outage.led_after_ms = max(outage.led_after_ms, gap_ms)
 
     def first_write_acknowledged(self, event: ev.FirstWriteAcknowledged, election: LeaderElection) -> bool:
-        """Record the first write acknowledged by the winner of ``election``. Returns whether an outage's measurements changed."""
+        """Record the first write acknowledged by the leader chosen in ``election``. Returns True if this changed the recovery times of any
+        outage.
+        """
         changed = False
         for outage in self.by_broker.values():
             if outage.led_after_ms < 0 or election.at_ms < outage.at_ms:

@@ -12,10 +12,12 @@ WINDOW_SAMPLES: Final = 4
 HISTORY_POINTS_MAX: Final = 480
 """The number of samples to keep. Together they cover two minutes."""
 SPARSE_WINDOW_MS: Final = 30_000.0
-"""The longest period over which sparse traffic is averaged. After a pause of this length, every rate is 0."""
+"""The longest averaging window used for infrequent traffic. The rate always drops to 0 after this long without traffic."""
 SPARSE_ARRIVALS_MAX: Final = 12
 MISSED_ARRIVALS_MAX: Final = 3
-"""Sparse traffic is considered stopped once a pause reaches this multiple of the mean interval between increases of the counter."""
+"""Infrequent traffic is considered to have stopped when the counter stays unchanged for this many times the average interval between
+increases.
+"""
 
 
 def is_sample_due(sampled_at_ms: float, now_ms: float) -> bool:
@@ -37,7 +39,7 @@ class RateMeter:
         self.rate = 0.0  # per second
         self._counter = -1
         self._pending = 0
-        # Tuples are immutable, so model checkpoints do not need to copy them.
+        # Use tuples because they are immutable, so they do not need to be copied when the model is checkpointed.
         self._deltas: tuple[int, ...] = ()
         self._spans: tuple[float, ...] = ()
 
@@ -53,12 +55,12 @@ class RateMeter:
         self._counter = counter
 
     def rebase(self) -> None:
-        """Reset the baseline, so that the next value does not count as growth."""
+        """Reset the baseline, so that the next counter value is not treated as an increase."""
         self._counter = -1
 
     @property
     def deltas(self) -> tuple[int, ...]:
-        """How much the counter grew in each sample of the window, oldest first."""
+        """How much the counter increased during each sampling interval in the averaging window, oldest first."""
         return self._deltas
 
     @property
@@ -73,8 +75,8 @@ class RateMeter:
         self._deltas = (*self._deltas, self._pending)[-WINDOW_SAMPLES:]
         self._spans = (*self._spans, span_ms)[-WINDOW_SAMPLES:]
         self._pending = 0
-        # An idle meter takes no samples, so the first window after an idle period is incomplete. Divide by the full window length, because
-        # a shorter time would overestimate the rate.
+        # No samples are taken while the meter is idle, so the averaging window is only partly filled when traffic resumes. Divide by the
+        # full window length anyway, to avoid overestimating the rate.
         shortest_ms = WINDOW_SAMPLES * SAMPLE_INTERVAL_MS if len(self._spans) < WINDOW_SAMPLES else 1.0
         self.rate = sum(self._deltas) * 1000.0 / max(sum(self._spans), shortest_ms)
         return self.rate
@@ -91,8 +93,8 @@ class RateMeter:
 class SteadyRateMeter:
     """A rate meter that does not drop to 0 between records when a producer is slow.
 
-    If the counter grows in every sample, the result is the same as with :class:`RateMeter`. Otherwise, the rate is averaged over the latest
-    arrivals. An arrival is a sample in which the counter grew.
+    If the counter increases in every sample, the result is the same as with :class:`RateMeter`. Otherwise, the rate is averaged over the
+    period that covers the last few increases (called arrivals in the code).
     """
 
     __slots__ = ("_arrivals", "_meter", "_pause_ms", "rate")
@@ -100,15 +102,15 @@ class SteadyRateMeter:
     def __init__(self) -> None:
         self.rate = 0.0  # per second
         self._meter = RateMeter()
-        self._pause_ms = SPARSE_WINDOW_MS  # the time since the last arrival
-        self._arrivals: tuple[tuple[float, int], ...] = ()  # (time since the previous arrival, growth)
+        self._pause_ms = SPARSE_WINDOW_MS  # the time since the counter last increased
+        self._arrivals: tuple[tuple[float, int], ...] = ()  # for each counter increase: (time since the previous increase, amount)
 
     def update(self, counter: int, *, may_shrink: bool = False) -> None:
         """Record the counter's new value; see :meth:`RateMeter.update`."""
         self._meter.update(counter, may_shrink=may_shrink)
 
     def rebase(self) -> None:
-        """Reset the baseline, so that the next value does not count as growth."""
+        """Reset the baseline, so that the next counter value is not treated as an increase."""
         self._meter.rebase()
 
     @property

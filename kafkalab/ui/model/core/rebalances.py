@@ -15,12 +15,14 @@ from kafkalab.ui.model.core.states import REBALANCING
 
 REBALANCES_KEPT_MAX: Final = 20
 STEPS_MAX: Final = 10_000
-"""The maximum number of steps per rebalance entry. If the group has still not stabilized, a new entry is started."""
+"""The maximum number of steps stored for one rebalance. If the group is still not stable by then, the remaining steps are recorded as a new
+rebalance.
+"""
 
 
 @dataclass(slots=True, eq=False)
 class Rebalance:
-    """One rebalance. It starts with the first change to a settled group, and ends when the group becomes Stable or Empty."""
+    """A single rebalance. It starts when a change triggers the group to rebalance, and ends when the group becomes Stable or Empty."""
 
     began_ms: float
     old_generation: int
@@ -131,7 +133,7 @@ class RebalanceLog:
 
 
 def _with_display_name(step: MemberStep) -> MemberStep:
-    """If a member uses a default client id, use its application's name as the display name, for consistency with the group's state
+    """If a member uses a default client id, display its application name instead. This matches how members are named in group state
     reports.
     """
     name = short_client_name(step.application, step.name) if step.application and step.phase != "gone" else step.name

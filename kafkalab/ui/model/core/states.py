@@ -42,13 +42,13 @@ class NodeState(StrEnum):
 
     STARTING = "starting"
     IN_SERVICE = "in_service"
-    FENCED = "fenced"  # running, but excluded from leadership by the controller
+    FENCED = "fenced"  # the broker is running, but the controller does not allow it to lead partitions
     STOPPING = "stopping"
     STOPPED = "stopped"
     KILLED = "killed"
     CRASHED = "crashed"
     PAUSED = "paused"
-    UNREACHED = "unreached"  # a node of an attached cluster that does not respond, for any reason
+    UNREACHED = "unreached"  # the node belongs to an attached cluster and is not responding, whatever the reason
 
 
 NODE_SIGNS: Final[Mapping[NodeState, Sign]] = MappingProxyType(

@@ -1,7 +1,7 @@
 """Defines ``Trail``, a compact history of a few numbers over time.
 
-Every partition has a trail, so copying all trails into each model checkpoint would be expensive. Checkpoints share the underlying arrays
-instead.
+Every partition has a ``Trail``, so copying them all whenever the model is checkpointed would be expensive. Checkpoints share the underlying
+arrays instead.
 """
 
 from __future__ import annotations
@@ -31,7 +31,9 @@ class Trail:
     def __init__(self, typecodes: str, kept: int) -> None:
         self.columns = TrailColumns(map(array, typecodes))
         self.length = 0
-        """The number of rows in this copy of the trail. Any later rows in the shared arrays were appended after the copy was made."""
+        """The number of rows that belong to this instance. The arrays are shared between copies, so they may also contain rows that were
+        appended after this copy was made.
+        """
         self._kept = kept
 
     def add(self, *row: float) -> None:

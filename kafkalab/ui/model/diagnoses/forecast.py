@@ -48,8 +48,8 @@ def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[Se
         start = replica.log_start_offset
         under = partial(fates, replica.segment_list, log_start_offset=start, now_ms=now_ms, bytes_per_second=partition.appended.rate)
         old = under(replica.retention, high_watermark=replica.high_watermark)
-        # The preview ignores the rule that records above the high watermark cannot be deleted, because such records are committed shortly
-        # afterward.
+        # Retention never deletes records above the high watermark. Ignore that restriction in the preview, because those records will be
+        # committed soon.
         new = old if changed == replica.retention else under(changed, high_watermark=-1)
         name = partition.topic_partition
         for segment, present, coming in zip(replica.segment_list, old, new, strict=True):

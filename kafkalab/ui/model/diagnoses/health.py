@@ -26,7 +26,7 @@ class Health:
     link: Link = field(default_factory=Link.cluster)  # points to the cause of the problem
     under_replicated: int = 0
     leaderless: int = 0
-    waiting: int = 0  # number of partitions that have a leader but block acks=all writes
+    waiting: int = 0  # number of partitions on which acks=all writes are blocked even though there is a leader
 
 
 def judge(
@@ -48,9 +48,9 @@ def judge(
     :param is_majority_away: whether most quorum voters are unavailable. In that case, the quorum leader keeps its role for a few seconds
         but commits nothing.
     :param waiting: partitions on which acks=all writes are blocked.
-    :param awaited: the brokers that block these writes.
+    :param awaited: the brokers that the blocked acks=all writes are waiting for.
     :param is_starting: whether the cluster is starting, in which case missing nodes and leaders are expected.
-    :param unaware: the number of leaderless partitions whose elected broker is not acting as leader yet.
+    :param unaware: the number of partitions that are leaderless because the newly elected leader has not taken over yet.
     """
     trouble = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
     starting = [node for node in nodes if node.state is NodeState.STARTING]

@@ -21,7 +21,7 @@ from kafkalab.ui.model.diagnoses.trouble import Costs
 from kafkalab.ui.theme.formats import and_list, format_seconds
 
 TOGETHER_MS: Final = 100.0
-"""Clients that resumed writing within this time of each other are reported together."""
+"""If several clients resume writing within this interval, the notice reports them together."""
 NAMED_MAX: Final = 3
 """The maximum number of names in a notice. A notice is a single line, so a longer list is replaced by a count."""
 _ONLY_SHOW: Final = frozenset({"why", "show", "proof", "lesson", "ledger.show", "ledger.dismiss", "offers/dismiss", "schemas.subject"})
@@ -95,7 +95,7 @@ def compose_notice(
         actions = _actions(needed_first, cuts, health.link)
         return Notice.of_sentences([cut_links, *sentences], actions, Tone.ERROR)
     if health.level is HealthLevel.NO_QUORUM:
-        # Controllers come first, because a restarted broker cannot be unfenced without a quorum.
+        # List the controllers first, because a restarted broker cannot be unfenced until the quorum is restored.
         controllers_first = sorted(out, key=lambda node: not node.is_controller)
         if quorum.leader_id >= 0:
             sentences = [_state_text(out), _majority_lost_text(nodes, out, quorum), _worst_impact_text(health, costs)]
@@ -138,7 +138,9 @@ def starvation_notice(health: Health, costs: Costs, *, has_quorum: bool = True) 
 
 
 def _majority_lost_text(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) -> str:
-    """Describe the loss of the quorum majority. The leader keeps its role for the few seconds that it takes to detect the loss."""
+    """Describe a quorum that has lost a majority of its voters. The leader takes a few seconds to detect this, and remains the leader until
+    then.
+    """
     if any(node.is_zookeeper for node in out):
         return _ensemble_text(nodes, out)
     voters = {node.node_id for node in voters_of(nodes, quorum)}
@@ -301,7 +303,7 @@ def _worst_impact_text(health: Health, costs: Costs, *, include_under_replicated
 
 
 def _harmless_cut_words(cuts: Sequence[TroubledLink], quorum: Quorum, name_of: NameOf) -> str:
-    """Describe cut links that do not affect any client."""
+    """Describe network links that are cut but do not affect any client."""
     if any(cut.touches(member.node_id) for cut in cuts for member in quorum.voters):
         return tr("{node} leads the quorum in epoch {epoch}. Every partition has a leader, and all replicas are in sync.").format(
             node=name_of(quorum.leader_id).capitalize(), epoch=quorum.epoch
@@ -402,7 +404,7 @@ def _state_text(nodes: Sequence[Node], *, is_cut_off: bool = False) -> str:
 
 
 def _cut_links_text(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
-    """Describe the cut links, for example a broker's isolation from the controllers."""
+    """Describe which network links are cut, for example that a broker is isolated from the controllers."""
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     if not common:
         return trn("{n} network link is down.", "{n} network links are down.", len(cuts))

@@ -49,7 +49,7 @@ def write_outlook(
 ) -> WriteOutlook:
     """Predict the outcome of writing to a partition now.
 
-    :param controllers: all controllers, to check whether the leader can reach any of them to change the ISR.
+    :param controllers: all controllers. The leader must be able to reach a controller in order to change the ISR.
     :param stale_leaders: isolated brokers that still act as the partition's leader.
     """
     outlook = _outlook(partition, min_insync_replicas, faults, controllers)

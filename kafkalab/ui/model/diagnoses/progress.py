@@ -25,8 +25,8 @@ def logs_words(logs: LogsLevel) -> str:
 
 
 def logs_under_way(nodes: Iterable[Node]) -> LogsLevel | None:
-    """Return the progress of the broker that is slowest to start, which is shown as the cluster's progress. Returns None if no broker is
-    opening logs.
+    """Return the log loading progress of the slowest broker, which is displayed as the progress of the whole cluster. Returns None if no
+    broker is loading logs.
     """
     levels = [node.logs for node in nodes if node.logs is not None and node.logs.total and node.logs.work != "closing"]
     return min(levels, key=lambda level: level.done / level.total, default=None)

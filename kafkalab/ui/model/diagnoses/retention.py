@@ -61,7 +61,7 @@ def fates(
     """
     found: list[Fate] = []
     newer_bytes = sum(segment.size_bytes for segment in segments)
-    newest_ms = -1  # newest timestamp in this segment and all older segments; a segment cannot be deleted before the older ones
+    newest_ms = -1  # the newest timestamp so far; older segments count too, because they must be deleted first
     for number, segment in enumerate(segments[:count]):
         newer_bytes -= segment.size_bytes
         newest_ms = max(newest_ms, segment.max_timestamp)

@@ -14,17 +14,17 @@ from kafkalab.ui.model.core.states import ReplicaRole
 
 @dataclass(frozen=True, slots=True)
 class Costs:
-    """The current impact of failures, in addition to the counts in :class:`Health`."""
+    """Metrics that describe the current impact of failures. They supplement the counts in :class:`Health`."""
 
     below_min_isr: int = 0  # partitions on which acks=all writes fail
     unreached: int = 0  # partitions whose leader is isolated from all clients
-    awaited: tuple[int, ...] = ()  # ISR members that are unresponsive to the leader
+    awaited: tuple[int, ...] = ()  # ISR members that the leader is waiting for because they are unresponsive
     could_lead: Mapping[int, int] = field(default_factory=dict)
     """For each broker, the number of leaderless partitions that it could lead if it came back online."""
     stale_leads: Mapping[int, int] = field(default_factory=dict)
     """For each isolated broker, the number of partitions on which it is a stale leader."""
     unaware: Counter[int] = field(default_factory=Counter)
-    """For each running broker, the number of partitions for which it has been elected but is not yet acting as leader."""
+    """For each running broker, the number of partitions where it has been elected leader but has not taken over yet."""
 
 
 def silent_members(partition: Partition, faults: Faults) -> tuple[int, ...]:
@@ -77,7 +77,7 @@ def could_lead(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]
 
 
 def unaware_leaders(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]) -> Counter[int]:
-    """For each broker, count the leaderless partitions for which it has been elected but is not yet acting as leader."""
+    """For each broker, count the partitions that are leaderless because it has been elected leader but has not taken over yet."""
     partitions = (topics[tp.topic].partitions[tp.partition] for tp in leaderless)
     return Counter(partition.leader for partition in partitions if partition.is_leader_unaware)
 

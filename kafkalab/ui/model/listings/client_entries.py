@@ -95,13 +95,13 @@ class ClientEntry:
 
     @property
     def written(self) -> ConnectionLevel | None:
-        """The connection on which the client produced with its newest producer id and epoch."""
+        """The connection on which the client used its latest producer id and epoch."""
         writing = [level for level in self.levels if level.acks is not None]
         return max(writing, key=lambda level: (level.producer_id, level.producer_epoch), default=None)
 
     @property
     def rate(self) -> float:
-        """Record bytes per second, produced plus fetched."""
+        """The combined produce and fetch throughput, in bytes of record data per second."""
         return sum(connection.produced.rate + connection.fetched.rate for connection in self.connections)
 
     @property
@@ -180,8 +180,8 @@ def _entry(entries: dict[EntryKey, ClientEntry], level: ConnectionLevel, client:
 
 
 def _owner(closed: ClosedConnection, namesakes: list[ClientEntry]) -> ClientEntry | None:
-    """Find the still-connected client that a closed connection belonged to. A library's default client id is not enough to establish a
-    match.
+    """Find the client that owned a closed connection, if that client is still connected. A matching client id is not enough if it is a
+    library default, because unrelated clients may share it.
     """
     namesakes = [entry for entry in namesakes if entry.key.instance == closed.level.instance]
     for entry in namesakes:

@@ -60,7 +60,7 @@ _KINDS_OF_LESSON: Final = {
 LESSON_OF_FINDING: Final = {kind: lesson for lesson, kinds in _KINDS_OF_LESSON.items() for kind in kinds}
 """Maps each kind of finding to the lesson that explains it."""
 KINDS_WITHOUT_LESSON: Final = ("rejected-schema", "unknown-schema-id", "record-without-schema")
-"""The kinds of finding that have no lesson, because the course does not cover schemas."""
+"""The finding types that have no corresponding lesson. They concern schemas, which the course does not cover."""
 
 
 def link_of(finding: Finding) -> Link:
@@ -74,15 +74,15 @@ def standing(cluster: ClusterModel) -> list[Finding]:
 
 
 def of_application(cluster: ClusterModel, name: str) -> list[Finding]:
-    """Return an application's unresolved findings, most urgent first. An empty name selects the findings about the cluster."""
+    """Return an application's unresolved findings, most urgent first. If the name is empty, return the cluster-wide findings."""
     return [finding for finding in standing(cluster) if finding.application == name]
 
 
 def of_group(cluster: ClusterModel, group_id: str) -> Finding | None:
     """Return the most urgent finding for a group or its members.
 
-    Some findings name only an application and a client id. Such a finding applies to the group only if the application does not also use
-    that client id outside the group.
+    Some findings identify only an application and a client id, not a group. They are attributed to this group only if the application does
+    not use the same client id outside the group.
     """
     if not (findings := standing(cluster)):
         return None

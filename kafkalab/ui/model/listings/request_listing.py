@@ -32,7 +32,7 @@ class ApplicationScope(NamedTuple):
 
 
 class RequestListing:
-    """A filtered view of one request history. It cannot be reused after an error or a cancellation."""
+    """A filtered view of a request history. The instance cannot be used again after an update fails or is cancelled."""
 
     def __init__(self, where: str, scope: ApplicationScope | None = None) -> None:
         self.where = where
@@ -62,8 +62,8 @@ class RequestListing:
         return merged(list(self._finished), self._filter.select(history.unfinished))
 
     def at(self, rows: list[Row], everything: list[Row], at_ms: float) -> list[Row]:
-        """Return a result of :meth:`advance` as it would have been at an earlier time. If a request was still pending at that time, the
-        filter is applied without its response.
+        """Rewind a list returned by :meth:`advance` to an earlier time. Requests that were still pending at that time are matched against
+        the filter without their responses.
 
         :param everything: all captured requests at that time.
         """
@@ -75,7 +75,9 @@ class RequestListing:
 
 
 def place_of(row: Row, rows: Sequence[Row]) -> int:
-    """Return the index of a row, or of an updated version of it, in a list sorted by arrival time. Returns -1 if it is not found."""
+    """Return a captured request's index in a list sorted by arrival time, even if the request has since been updated. Returns -1 if it is
+    not found.
+    """
     places = range(bisect_left(rows, row.arrived_ms, key=_ARRIVAL), bisect_right(rows, row.arrived_ms, key=_ARRIVAL))
     return next((place for place in places if rows[place].id == row.id), -1)
 

@@ -30,7 +30,9 @@ _COUNTS: Final = {
 
 
 def lock_left_s(flight: InFlightLevel, held: RangeInFlight, now_ms: float) -> int:
-    """The seconds until a lock expires. Expiry uses the leader's clock, which an injected fault may have shifted."""
+    """Return the number of seconds until a record lock expires. This depends on the leader's clock, which may be skewed by an injected
+    fault.
+    """
     return ceil(min(max(held.lock_ends_ms - now_ms, 0), flight.lock_duration_ms) / 1000)
 
 
@@ -41,8 +43,8 @@ def counts_words(*counts: DeliveryCounts) -> str:
 
 
 def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]:
-    """Yield the offset ranges to draw for a share group. The ranges cover in-flight records, as well as earlier records for which delivery
-    was recently abandoned.
+    """Yield the offset ranges to draw for a share group. They cover the in-flight records, and any earlier records that the broker recently
+    stopped trying to deliver.
     """
     # Older recordings have no ``given_up`` data, so fall back to ``setbacks``.
     for past in flight.given_up or flight.setbacks:
@@ -65,6 +67,6 @@ def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]
         elif kind is RecordKind.RETURNED:
             yield RecordSpan(*span, kind, f"{tr(KIND_WORDS[kind])} · {delivery}", label=(f"×{delivery_range.delivery_count}",))
         else:
-            # Show a range with no delivery attempts as settled. The leader also archives transaction markers and aborted records, which are
-            # never delivered.
+            # The leader also archives transaction markers and aborted records, which are never delivered. These are not delivery failures,
+            # so show a range with no delivery attempts as settled.
             yield RecordSpan(*span, kind if delivery_range.delivery_count else RecordKind.SETTLED)

@@ -21,7 +21,8 @@ def diverges_at(partition: Partition, replica: Replica) -> int:
     if not leader.believes_it_leads or leader.leader_epoch != partition.leader_epoch:
         return -1
     own, leaders = LeaderEpochs(list(epochs)), LeaderEpochs(list(leader.outline.epochs))
-    # The reported epochs omit the current epoch if it has no records yet. Add it to match the leader's own list of epochs.
+    # The leader's report leaves out the current epoch until it contains records. Add that epoch, so that the list matches what the leader
+    # uses internally.
     if leaders.latest < partition.leader_epoch:
         leaders.assign(partition.leader_epoch, leader.log_end_offset)
     end_offset = replica.log_end_offset

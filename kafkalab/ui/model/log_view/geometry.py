@@ -22,7 +22,9 @@ def round_up(value: int) -> int:
 
 
 class Axis(NamedTuple):
-    """Maps ``span`` offsets starting at ``first`` to ``width`` pixels starting at ``left``."""
+    """A horizontal axis that maps offsets to pixels. The offset range is given by ``first`` and ``span``, and the pixel range by ``left``
+    and ``width``.
+    """
 
     first: int
     span: int
@@ -57,7 +59,7 @@ class Axis(NamedTuple):
         return Axis(self.first - more, self.span + more, self.left + pixels - more * self.step, self.width + more * self.step)
 
     def x_of(self, offset: int) -> float:
-        """The left edge of an offset, clamped to the ends of the axis."""
+        """Return the x coordinate at which the cell for an offset starts, clamped to the axis."""
         return self.left + min(max(offset - self.first, 0), self.span) * self.width / self.span
 
     def share_at(self, x: float) -> Fraction:
@@ -75,14 +77,16 @@ class Axis(NamedTuple):
 
 
 class LabelRows:
-    """Allocates space for labels in rows between a left and a right edge. Earlier labels take priority."""
+    """Arranges labels in rows of a fixed width so that they do not overlap. Labels that are placed first take priority."""
 
     def __init__(self, left: float, right: float, rows: int = 1) -> None:
         self._left, self._right = left, right
         self._taken: list[list[tuple[float, float]]] = [[] for _ in range(rows)]
 
     def take(self, width: float, *lefts: float) -> tuple[float, int] | None:
-        """Reserve the first free candidate position, preferring higher rows. Returns the position's left edge and row."""
+        """Reserve space for a label at the first position in ``lefts`` that is free, trying the rows from the top. Returns the chosen x
+        coordinate and row.
+        """
         for row, taken in enumerate(self._taken):
             for left in lefts:
                 is_inside = self._left <= left and left + width <= self._right

@@ -73,7 +73,8 @@ class KnownRecords:
                 if offset < replica.high_watermark and len(cell.key) < KEY_BYTES_MAX:
                     newer[cell.key] = offset
             cells.append(cell._replace(standing=standing, replaced_by=replaced_by))
-        # Return an empty range of read offsets. Otherwise, offsets whose records are not in the cache would be drawn as gaps in the log.
+        # Report that no offsets were read from the log. Otherwise, records that are only missing from the cache would be drawn as gaps in
+        # the log.
         return Cells(tuple(reversed(cells)), 0, 0)
 
 

@@ -22,7 +22,7 @@ from kafkalab.ui.theme.formats import format_bytes, format_offset
 
 
 class RecordKind(StrEnum):
-    """The state in which a record is drawn. If several states apply to a record, the state defined last takes precedence."""
+    """A record's state, which determines how it is drawn. If several states apply, the one listed last takes precedence."""
 
     COMMITTED = "committed"
     PENDING = "pending"  # not yet committed by the consumer group, which may or may not have fetched the record
@@ -98,14 +98,14 @@ class RecordSpan(NamedTuple):
 
 
 class OffsetMark(NamedTuple):
-    """A labeled vertical line drawn at the left edge of an offset."""
+    """A labeled vertical line that marks an offset. It is drawn at the left edge of that offset's cell."""
 
     offset: int
     words: str
     tone: Tone
     is_urgent: bool = False  # if True, the label is shown even when the marker is scrolled out of view
     is_flag: bool = False  # marks a group's offset rather than a replica's offset
-    is_below: bool = False  # draw the label below the records (single-row markers only)
+    is_below: bool = False  # draw the label below the records; applies only to markers that belong to a single row
 
 
 class Spot(NamedTuple):
@@ -125,7 +125,7 @@ class LogLane:
     node_id: int  # -1 if no replica has reported its state
     title: str
     detail: str = ""
-    tone: Tone = Tone.MUTED  # the tone of the detail text
+    tone: Tone = Tone.MUTED  # the color of the detail text
     figures: str = ""  # a third line of text for this row
     tip: str = ""
     is_in_isr: bool = False  # set only if the view has one row per replica
@@ -134,9 +134,9 @@ class LogLane:
     is_reported: bool = False  # if False, an empty ``log`` means that the offsets are unknown
     spans: list[RecordSpan] = field(default_factory=list)
     holes: Sequence[tuple[int, int]] = ()  # sorted offset ranges without records; stored as plain tuples because there can be very many
-    holes_from: int = 0  # below this offset, only per-segment counts of empty offsets are known
+    holes_from: int = 0  # below this offset, the exact gaps are unknown; only the number of missing records per segment is known
     segments: Sequence[SegmentFacts] = ()
-    omitted: str = ""  # describes older segments that the broker does not report
+    omitted: str = ""  # a note about older segments that were left out of the broker's report
     marks: list[OffsetMark] = field(default_factory=list)  # sorted with the most important first
     diverges_at: int = -1
 
@@ -159,7 +159,7 @@ class LogLane:
         return max(kinds, key=RANK.__getitem__, default=None)
 
     def labelled_at(self, offset: int) -> RecordSpan | None:
-        """Return the range of records whose label is drawn at the given offset, if any."""
+        """Return the labeled range of records that contains the given offset, if any."""
         return next((span for span in self.spans if span.label and span.first <= offset < span.end), None)
 
     def holes_within(self, first: int, end: int) -> Sequence[tuple[int, int]]:
@@ -167,7 +167,7 @@ class LogLane:
         return self.holes[bisect_right(self.holes, first, key=itemgetter(1)) : bisect_left(self.holes, end, key=itemgetter(0))]
 
     def segments_within(self, first: int, end: int) -> Sequence[SegmentFacts]:
-        """The segments that overlap an offset range or start at its end."""
+        """Return the segments that overlap an offset range, including any segment that starts exactly where the range ends."""
         begin = bisect_right(self.segments, first, key=attrgetter("base_offset"))
         found = self.segments[max(0, begin - 1) : bisect_right(self.segments, end, key=attrgetter("base_offset"))]
         return found[1:] if found and found[0].end_offset <= first and found[0].base_offset < first else found
@@ -191,7 +191,7 @@ class LogLane:
                 begin, empty = -1, 0
 
     def segment_at(self, offset: int) -> SegmentFacts | None:
-        """The segment that covers an offset, if it is reported."""
+        """Return the segment that contains an offset, provided that the broker has reported that segment."""
         return next((segment for segment in self.segments_within(offset, offset) if offset < segment.end_offset), None)
 
     def facts(self) -> Iterator[str]:
@@ -219,14 +219,14 @@ class Scene:
     and only a few are visible.
     """
 
-    subject: Link | None = None  # the view resets when this changes
+    subject: Link | None = None  # the entity being displayed; the view is reset when it changes
     logs: Mapping[TopicPartition, range] = field(default_factory=dict)  # the offset ranges to display, from top to bottom
     tail: int = 0  # how many offsets at the end of each log should be visible
     lanes: Sequence[Callable[[], LogLane]] = ()
     is_one_partition: bool = False  # if True, all rows share the same axis, epochs and markers
     epochs: Sequence[Epoch] = ()
     marks: Sequence[OffsetMark] = ()
-    tail_max: int | None = None  # maximum number of offsets that automatic zoom fits into the view; None for the whole log
+    tail_max: int | None = None  # automatic zoom shows at most this many offsets; None allows the whole log
 
     def row_of(self, partition: TopicPartition) -> int:
         """Return the index of the first log view row that shows this partition, or -1 if the partition is not shown."""

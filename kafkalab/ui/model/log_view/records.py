@@ -20,7 +20,7 @@ def main_replica(partition: Partition) -> Replica | None:
 
 
 def log_of(replica: Replica | None) -> range:
-    """The offsets in a replica's files. The oldest segment may start before the log start offset."""
+    """Return the offset range stored in a replica's segment files. The oldest segment may start before the log start offset."""
     # Fall back to the high watermark, because an attached cluster may not report the log end offset.
     if replica is None or (end := max(replica.log_end_offset, replica.high_watermark)) < 0:
         return range(0)
@@ -37,8 +37,8 @@ def epochs_of(replica: Replica) -> list[Epoch]:
 def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> None:
     """Populate ``lane``, one row of the log view, with a replica's records. Only the offsets in ``lane.log`` are included.
 
-    :param is_alone: True if this is the only replica of the partition that the view displays. The row then also shows the records that the
-        other replicas lost.
+    :param is_alone: True if the view displays no other replica of this partition. In that case, this row also shows the records that were
+        lost on the other replicas.
     """
     lane.segments, lane.diverges_at = replica.segment_list, diverges_at(partition, replica)
     lane.holes, lane.holes_from = replica.outline.holes, replica.outline.holes_from
@@ -68,8 +68,8 @@ def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replic
 
 def _omitted_text(replica: Replica) -> str:
     count = replica.segments - len(replica.segment_list)
-    # Check the offsets as well as the segment count, because the broker reports the count before the segment list. With the count alone, a
-    # newly rolled segment would look like an old segment that was left out of the list.
+    # After a segment is rolled, the broker reports the new segment count before the updated segment list. Check the offsets too, so that
+    # this temporary mismatch is not mistaken for an old segment missing from the list.
     if count <= 0 or not replica.segment_list or replica.segment_list[0].base_offset <= replica.log_start_offset:
         return ""
     return trn("{n} older segment (details not shown)", "{n} older segments (details not shown)", count)
@@ -127,7 +127,7 @@ def _lost_spans(cluster: ClusterModel, partition: Partition, replica: Replica, *
         keeper = partition.replicas.get(entry.step.node_id) or main_replica(partition)
         if epoch is not None and epoch.first < end and first < epoch.end:
             end = min(end, epoch.end)
-            # Merge adjacent ranges, because there may be room for only one note.
+            # Merge adjacent ranges, because there may not be room to label each range separately.
             start, _, before = held.pop() if held and held[-1][1] == first else (first, first, 0)
             held.append((start, end, before + min(entry.records, end - first)))
         elif is_alone or replica is keeper:

@@ -23,7 +23,9 @@ from kafkalab.ui.model.log_view.records import epochs_of, fill_lane, log_of, mai
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate, join_names, short_name
 
 TAIL_S: Final = 5
-"""When following the log end, show at least this many seconds of records. Otherwise the cells would scroll too fast to read."""
+"""While the view follows the end of the log, it shows at least this many seconds' worth of records. Otherwise, they would scroll by too
+fast to read.
+"""
 
 
 def replica_scene(cluster: ClusterModel, partition: Partition) -> Scene:
@@ -79,8 +81,8 @@ def group_scene(cluster: ClusterModel, group: Group) -> Scene:
 
 
 def _unfinished(place: GroupPartition) -> int:
-    """Count the offsets from the group's committed offset onward. For a share group, the result can exceed the lag, because it includes
-    records that were already completed.
+    """Count the offsets between the group's committed offset and the high watermark. For a share group, this can exceed the lag, because
+    some records in that range may already have been processed.
     """
     committed, end = place.sampled
     return max(place.lag, end - committed if committed >= 0 else 0)
@@ -190,8 +192,8 @@ def _add_position(lane: LogLane, committed: int, fetched: range | None) -> None:
 
 
 def _split_committed(lane: LogLane, parts: Sequence[RecordSpan]) -> None:
-    """Relabel the records below the high watermark according to a group's progress in consuming them. These records are normally labeled
-    "committed", which users could confuse with the group's committed offset.
+    """Relabel the records below the high watermark to show how far a group has consumed them. They are normally labeled "committed", which
+    users could confuse with the group's committed offset.
     """
     committed = [span for span in lane.spans if span.kind is RecordKind.COMMITTED]
     lane.spans = [span for span in lane.spans if span.kind is not RecordKind.COMMITTED]
@@ -227,8 +229,8 @@ def _add_deliveries(
 
 
 def _flags(cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition) -> Iterator[OffsetMark]:
-    """Yield a group's offset markers, which are drawn below the replicas. That area is shared by all groups. To save space, the fetched
-    offset is omitted if it equals the committed offset.
+    """Yield a group's offset markers. The markers for all groups share one area below the replicas, so to save space, the fetch position is
+    omitted if it equals the committed offset.
     """
     if place.committed >= 0:
         yield _flag(place.committed, tr("{group}: committed offset {offset}"), group.group_id)

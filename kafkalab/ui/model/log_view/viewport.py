@@ -48,11 +48,11 @@ class Viewport:
         self._cells = self._whole_span = self._tail_span_max = 1
 
     def update(self, logs: Mapping[TopicPartition, range], tail: int, cells: int, tail_max: int | None = None) -> None:
-        """Apply the current log offsets.
+        """Update the visible range for the current log offsets.
 
         :param tail: how many offsets at the end of each log should be visible, for example to show what a follower is missing.
         :param cells: how many records fit across the view when their keys are shown.
-        :param tail_max: the maximum number of offsets that automatic zoom fits into the view. The default is the length of the longest log.
+        :param tail_max: the maximum number of offsets to show when zooming automatically. The default is the length of the longest log.
         """
         self._logs = logs
         longest = max((log.stop - log.start for log in logs.values()), default=0)

@@ -3,9 +3,10 @@ this process.
 
 A checkpoint goes through three stages:
 
-1. It is taken within one UI frame. Small state is pickled, but per-partition state is only copied into flat lists.
-2. It is packed gradually over the following frames. Packing pickles and compresses those lists.
-3. When it is restored, the per-partition state is rebuilt from the lists first. The remaining state is then unpickled.
+1. The state is captured within a single UI frame. Small objects are pickled immediately, while per-partition state is only copied into flat
+   lists.
+2. The flat lists are pickled and compressed (packed) incrementally over the next UI frames.
+3. When the checkpoint is restored, the per-partition state is rebuilt from the lists first. The remaining state is then unpickled.
 """
 
 from __future__ import annotations
@@ -40,7 +41,9 @@ class _Contents(NamedTuple):
 
 
 class Checkpoint:
-    """A snapshot of the model after the frame at ``at_ms``. Call :meth:`pack` repeatedly until it returns True."""
+    """A snapshot of the model, taken after applying the telemetry batch at ``at_ms``. To finish the snapshot, call :meth:`pack` repeatedly
+    until it returns True.
+    """
 
     def __init__(self, model: ClusterModel, at_ms: float) -> None:
         self.at_ms = at_ms

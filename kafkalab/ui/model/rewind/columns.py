@@ -1,7 +1,8 @@
 """Copies thousands of similar objects field by field, which is fast enough to finish within one UI frame.
 
-``ColumnWriter.copy(values)`` stores the immutable leaves of the values in flat lists (columns), and returns a *plan*: a small tree that
-says how to rebuild the values from those columns. For example, ``[{1: "a"}, {2: "b", 3: "c"}]`` becomes::
+``ColumnWriter.copy(values)`` breaks nested values down into their immutable parts and stores those in flat lists (columns). It returns a
+*plan*, which is a small tree that describes how to rebuild the values from the columns. For example, ``[{1: "a"}, {2: "b", 3: "c"}]``
+becomes::
 
     columns = [[1, 2], [1, 2, 3], ["a", "b", "c"]]
     plan = Dicts(lengths=Column(0), keys=Column(1), values=Column(2))
@@ -93,7 +94,7 @@ class ColumnWriter:
     def __init__(self, linked: type) -> None:
         self.columns: list[list[Any]] = []
         self.linked: dict[int, Any] = {}
-        """The objects seen so far that may be referenced from several places, keyed by object id."""
+        """The potentially shared objects that have been encountered so far, keyed by object id."""
         self._linked_kind = linked
 
     def copy(self, values: Iterable[Any]) -> Plan:

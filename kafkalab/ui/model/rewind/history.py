@@ -32,26 +32,28 @@ CHECKPOINTS_SHARE: Final = 0.25
 older times slower.
 """
 REPLAY_S: Final = 0.04
-"""A new checkpoint is due once the model updates since the last checkpoint have used this much CPU time. This keeps seeks fast, because a
-seek has to replay those updates.
+"""A new checkpoint is due once this much CPU time has been spent updating the model since the last checkpoint. Seeking has to replay those
+updates, so this limit keeps it fast.
 """
 CHECKPOINT_GAP_MIN_MS: Final = 1_000.0
 CHECKPOINT_GAP_MAX_MS: Final = 20_000.0
 BURST_S: Final = 0.06
-"""If the model updates since the last checkpoint have used this much CPU time, a checkpoint is taken even if the minimum interval has not
-elapsed. This can happen during a large failover.
+"""If this much CPU time has been spent updating the model since the last checkpoint, a new one is taken without waiting for the minimum
+interval. This can happen during a large failover.
 """
 CHECKPOINT_TIME_SHARE: Final = 0.03
-"""The largest fraction of time that taking checkpoints may use. For a very large model, a responsive app matters more than fast seeks."""
+"""The maximum fraction of time to spend taking checkpoints. With a very large model, keeping the app responsive matters more than fast
+seeking.
+"""
 BACKGROUND_FACTOR: Final = 5
-"""While the window is minimized, the CPU time limits for a new checkpoint are multiplied by this factor."""
+"""While the window is minimized, the CPU time thresholds that trigger a checkpoint are multiplied by this factor."""
 PACK_S: Final = 0.003
 """The time that may be spent on compressing a checkpoint in each UI frame."""
 TICK_MS: Final = 0.01
-"""The interval at which delayed events are replayed if several of them arrived together."""
+"""If several delayed events arrived in the same batch, they are spaced this far apart during replay."""
 LATE_MS: Final = 5_000.0
-"""When the user steps to the next or previous event, the search also looks back this far, in order to find events that arrived later than
-their timestamps.
+"""An event can arrive some time after its timestamp. When the user steps to the next or previous event, the search range is extended by
+this much so that such events are not missed.
 """
 LATE_KEPT_MAX: Final = 50_000
 
@@ -61,10 +63,10 @@ Edit = Callable[[ClusterModel], object]
 
 
 def moments_of(events: Sequence[Event], after_ms: float, until_ms: float) -> Iterator[tuple[float, Event]]:
-    """Yield the events of one telemetry batch in chronological order, each with the time at which a replay shows it.
+    """Yield the events in a telemetry batch in chronological order, each paired with the time at which it appears during replay.
 
-    That time is normally the event's timestamp. A delayed event may have a timestamp that precedes the previous batch. Such an event is
-    moved to just after that batch, so that the earlier state replays exactly as it appeared live.
+    An event is normally replayed at its timestamp. If it arrived late and its timestamp is before the previous batch, it is replayed just
+    after that batch instead. This way, the replay matches what the user saw live.
     """
     moment_ms, last_ms = after_ms, None
     for event in sorted(events, key=_AT):
@@ -105,14 +107,14 @@ class ModelHistory:
         return self.checkpoints[0].at_ms if self.checkpoints else self.end_ms
 
     def set_bounds(self, minutes: float, size_mb: float) -> None:
-        """Limit the history by age and size. An opened recording is never trimmed."""
+        """Set the maximum age and size of the history. A recording that was opened from a file is never trimmed."""
         self._bounds = minutes, size_mb
         if self.recording is not None and not self._is_file:
             self.recording.set_bounds(minutes, size_mb * (1 - CHECKPOINTS_SHARE))
             self._trim()
 
     def read_from(self, recording: Recording) -> None:
-        """Use an opened recording file as the source of frames. The caller must pass the frames to :meth:`apply` in order."""
+        """Read telemetry batches from a recording file. The caller must pass the batches to :meth:`apply` in order."""
         self.recording, self._is_file = recording, True
 
     def apply(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int, now_ms: float) -> ChangeSet:
@@ -151,7 +153,7 @@ class ModelHistory:
             self.edits.append((self.end_ms, edit))
 
     def take_checkpoint(self) -> None:
-        """Take a snapshot of the live model. Call this immediately after applying a frame."""
+        """Take a snapshot of the live model. Call this immediately after applying a telemetry batch."""
         from kafkalab.ui.model.rewind.checkpoints import Checkpoint
 
         started_s = thread_time()
@@ -171,7 +173,9 @@ class ModelHistory:
         return replay_s >= (REPLAY_S if gap_ms >= CHECKPOINT_GAP_MIN_MS else BURST_S)
 
     def _pack(self) -> bool:
-        """Continue compressing new checkpoints. More time is spent if several are waiting. Returns whether a checkpoint was completed."""
+        """Continue compressing new checkpoints, with a larger time budget if several are queued. Returns whether a checkpoint was
+        completed.
+        """
         is_done = bool(self._unpacked) and self._unpacked[0].pack(PACK_S * len(self._unpacked))
         if is_done:
             del self._unpacked[0]
@@ -204,7 +208,9 @@ class ModelHistory:
             self._late = dict(islice(late.items(), len(late) // 2, None))
 
     def moment_of(self, at_ms: float) -> float:
-        """The time at which the event with this timestamp becomes visible. Events in the first frame are visible from the start."""
+        """Return the time at which the event with this timestamp appears during replay. Events in the first telemetry batch are visible
+        from the start.
+        """
         moment_ms = self._late.get(at_ms, at_ms)
         return self.start_ms if self.start_ms - LATE_MS < moment_ms < self.start_ms else moment_ms
 
@@ -229,7 +235,7 @@ class Replay:
         self._history = history
         self._frame_ms = checkpoint.at_ms
         self._applied = 0
-        """The number of events from the next frame that have already been applied."""
+        """How many events in the next telemetry batch have already been applied."""
         self.advance(at_ms)
 
     def advance(self, until_ms: float) -> ChangeSet:

@@ -1,4 +1,4 @@
-"""Picklers that leave parts of the model out of a checkpoint's pickle, and the unpickler that puts those parts back.
+"""Custom picklers that exclude parts of the model when a checkpoint is serialized, and the unpickler that restores those parts.
 
 Two kinds of object are left out. *Shared* objects, such as events, old timeline rows and sample histories, never change. The checkpoint
 just keeps references to them. *Deferred* objects hold per-partition state, and are too numerous to pickle within one UI frame. They are
@@ -78,8 +78,8 @@ class SharingPickler(pickle.Pickler):
         if kind is _PartlyShared:
             return _shared_list, (self._share(obj.settled), obj.recent)
         if kind is TimelineRows:
-            # Older timeline rows do not need to be copied. They never change, because delayed events are not inserted among them or merged
-            # into them.
+            # Older timeline rows never change, because events that arrive late can only affect recent rows. They can therefore be shared
+            # instead of copied.
             rows = obj.rows
             settled = bisect_left(rows, rows[-1].at_ms - LATE_MAX_MS, key=lambda row: row.at_ms) if rows else 0
             state = {**vars(obj), "rows": _PartlyShared(rows[:settled], rows[settled:])}
@@ -94,7 +94,7 @@ class SharingPickler(pickle.Pickler):
 
 
 class ModelPickler(SharingPickler):
-    """A :class:`SharingPickler` that also sets large objects aside to be pickled later. Only the id of such an object is written now."""
+    """A :class:`SharingPickler` that also defers pickling large objects. It writes each object's id as a placeholder."""
 
     def __init__(self, file: io.BytesIO, shared: list[object], model: ClusterModel) -> None:
         super().__init__(file, shared)

@@ -32,8 +32,8 @@ class Applications:
         self._reported: set[str] = set()  # applications with a new summary or a newly closed connection
 
     def name_of(self, member: GroupMemberLevel) -> str:
-        """Return the name of a group member's application. This works even after a coordinator change, when the new coordinator does not
-        have the name until the member reconnects.
+        """Return the name of the application that a group member belongs to. After a coordinator change, the new coordinator does not know
+        the name until the member reconnects, so a cached name is used in the meantime.
         """
         return member.application if member.instance else self._names_by_member_id.get(member.member_id, member.application)
 
@@ -67,7 +67,9 @@ class Applications:
         *,
         is_attached: bool,
     ) -> None:
-        """Bring all applications up to date. An attached cluster reports no connections, so its group members count as instances."""
+        """Update all applications. Connection data is not available for an attached cluster, so each group member is treated as an
+        application instance.
+        """
         if not (self._reported or change.touches(Part.RATES, Part.CLIENTS, Part.GROUPS, Part.TOPICS)):
             return
         reported, self._reported = self._reported, set()
@@ -193,7 +195,7 @@ def _drop_deleted(application: Application, groups: Mapping[str, Group], topics:
 
 
 def _set_instances(application: Application, connected: set[str], now_ms: float) -> None:
-    # Add the instances from the summary, because it also lists instances that are still running but cannot reach a broker.
+    # Also add the instances listed in the application's summary, which includes those that are still running but cannot reach a broker.
     reported = () if application.summary is None else application.summary.instances
     application.instances = tuple(sorted(connected | {instance.id for instance in reported if instance.is_running}))
     if application.is_running:

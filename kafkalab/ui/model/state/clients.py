@@ -46,10 +46,12 @@ broker's sockets close before the kill is reported.
 BROKEN_KEPT_MS: Final = 60_000.0
 """How long the cluster map keeps showing a client's broken connection if the client has no other connections."""
 UNDECIDED_INTERVAL_MS: Final = 1_000.0
-"""The interval for re-examining connections that could belong to several clients, if their identifying fields have not changed."""
+"""How often to retry matching a connection to its client when there are several candidates and the fields that identify the connection have
+not changed.
+"""
 TOPICS_NAMED_MAX: Final = 2
 KINDS: Final = (translatable("producer"), translatable("consumer"), translatable("group"), translatable("client"))
-"""The values of ``Client.kind``, which views translate."""
+"""The possible values of ``Client.kind``. Views translate them for display."""
 
 
 def peer_of(level: ConnectionLevel) -> int:
@@ -78,7 +80,7 @@ class Clients:
         self.peer_links: dict[tuple[int, int], PeerLink] = {}
         self._of_id: dict[str, dict[ConnectionKey, Connection]] = {}  # client connections, keyed by client id
         self._unsettled: set[str] = set()  # client ids with pending changes
-        self._undecided: set[str] = set()  # client ids whose connections cannot be attributed yet
+        self._undecided: set[str] = set()  # client ids with connections that cannot be matched to a specific client yet
         self._wrote_at_ms: dict[str, float] = {}  # last produce time of recent producers, keyed by client id
 
     # --- connections ---------------------------------------------------------------------------
@@ -104,8 +106,8 @@ class Clients:
         else:
             old, connection.level = connection.level, level
             if connection.peer_id < 0 and not is_user_connection(level):
-                # This connection belongs to a node or to the app, not to a user's client. This can be detected only after the first
-                # requests on the connection.
+                # The connection turned out to belong to a node or to the app rather than to a user's client. This is not known until the
+                # first requests have been sent.
                 self._leave(connection, change, lost_at_ms=-1.0)
                 self._forget(key, old.client_id)
                 self._add_connection(connection, change)
@@ -201,8 +203,8 @@ class Clients:
                 self._assign_connections(client_id, list(connections.values()), members.get(client_id, ()), now_ms, change)
 
     def _assign_connect_connections(self, client_id: str, connections: list[Connection], of_workers: list[str], change: ChangeSet) -> bool:
-        """Assign Kafka Connect connections to client cards on the cluster map. A worker's internal clients belong to the worker group's
-        card. All tasks of a source connector share one card. Returns False if the client is neither of these.
+        """Assign Kafka Connect connections to cards on the cluster map. A worker's internal clients are shown on the worker group's card,
+        and all tasks of a source connector share one card. Returns False for any other kind of client.
         """
         if group_id := workers_group(client_id, of_workers):
             key, title, program = f"g:{group_id}", group_id, Program("group", connections)
@@ -265,14 +267,14 @@ class Clients:
         return programs, silent
 
     def _client_keys_for(self, client_id: str, programs: list[Program]) -> list[str]:
-        """Choose the key that identifies each client on the cluster map. A client reuses the key that its connections already have, if
-        possible, and otherwise gets the next free key.
+        """Choose the key that identifies each client on the cluster map. If possible, reuse the key that the client's connections were
+        previously assigned to. Otherwise, allocate the next free key.
         """
         keys = [f"g:{program.group_ids[0]}" if program.kind == "group" else "" for program in programs]
         for place, program in enumerate(programs):
             if not keys[place]:
-                # Reuse a key only if it matches this client id. If a connection's client id has only just become known, the connection
-                # still has the key used for unnamed clients.
+                # Reuse a key only if it matches this client id. A connection whose client id was unknown until now still has the
+                # placeholder key for unnamed clients.
                 had = (connection.client_key for connection in program.connections if connection.client_key[:1] == "c")
                 keys[place] = next((key for key in had if key not in keys and key.partition(":")[2] == client_id), "")
         free = (key for key in (f"c:{client_id}", *(f"c{number}:{client_id}" for number in range(2, len(keys) + 2))) if key not in keys)
@@ -392,7 +394,7 @@ class Clients:
     # --- nodes and time ------------------------------------------------------------------------
 
     def node_gone(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """Handle a node becoming unavailable. Clients that are or were recently connected to it are drawn with a broken line."""
+        """Handle a node becoming unavailable. Its current and recently closed client connections are drawn as broken."""
         for client in self.clients.values():
             link = client.links.get(node_id)
             if link is not None and (link.connections or at_ms - link.lost_at_ms <= LOST_GRACE_MS):

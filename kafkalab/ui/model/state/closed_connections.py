@@ -10,7 +10,7 @@ from typing import Final
 from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel
 
 KEPT_MS: Final = {False: 60_000.0, True: 900_000.0}
-"""Retention time, keyed by whether the client received an error on the connection."""
+"""How long to keep a closed connection. The key is True if the client received an error on the connection, and False otherwise."""
 KEPT_MAX: Final = 500
 """The maximum number of closed connections to keep. The limit applies separately to connections with and without errors."""
 
@@ -41,7 +41,7 @@ class ClosedConnections:
         return self._by_kind[True].values()
 
     def add(self, key: ConnectionKey, level: ConnectionLevel, now_ms: float, client_key: str = "") -> None:
-        """Store a closed connection. If it is already stored, replace its last sample with its final state."""
+        """Store a closed connection. If it is already stored, replace the last sampled state with the final state."""
         identity = (key, level.address)
         for kept in self._by_kind.values():
             if (earlier := kept.pop(identity, None)) is not None:

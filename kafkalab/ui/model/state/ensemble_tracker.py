@@ -1,4 +1,6 @@
-"""Keeps an :class:`Ensemble` up to date, and derives its leader and the controller from each node's reported state."""
+"""Keeps an :class:`Ensemble` up to date. The ZooKeeper leader and the Kafka controller are determined from the state that each node
+reports.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +47,8 @@ class EnsembleTracker:
         is_taken_over = seat is not None and not seat.owner and any(node.is_controller for node in nodes)
         if any(node.is_zookeeper for node in nodes):
             return not is_taken_over
-        # An attached cluster does not report its ZooKeeper servers, so decide based on the reported controller.
+        # The ZooKeeper servers of an attached cluster are not visible, so infer the mode from the kind of controller that the cluster
+        # reports.
         return bool(self._ensemble.beliefs) and not any(node.is_controller for node in nodes)
 
     def _state_changed(self, event: zk.EnsembleStateChanged, change: ChangeSet) -> None:
@@ -101,8 +104,8 @@ class EnsembleTracker:
         self._update_znodes(levels, change)
         self.refresh(now_ms, change)
         for sessions_key, level in levels.of(zk.ZkSessionsKey):
-            # Keep the sessions when the leader's report is removed, because they remain valid after a leader change. Ignore stale reports
-            # from a replaced leader.
+            # ZooKeeper sessions survive a leader change, so keep them when the leader stops reporting. Ignore stale reports from a former
+            # leader.
             if level is not None and ensemble.leader_id in (sessions_key.node_id, -1):
                 sessions = {
                     session.session_id: OpenSession(session.session_id, session.broker_id, session.timeout_ms, now_ms + session.left_ms)
@@ -176,8 +179,8 @@ class EnsembleTracker:
             ensemble.znodes.clear()
 
     def confirm_registrations(self, at_ms: float, change: ChangeSet) -> None:
-        """Confirm broker registrations that were made before the current controller was elected. A registration is confirmed if the
-        broker's current ZooKeeper session owns its znode.
+        """Confirm that broker registrations made before the current controller was elected are still valid. A registration is valid if its
+        znode is owned by the broker's current ZooKeeper session.
         """
         for broker_id, belief in self._ensemble.beliefs.items():
             if (znode := self._ensemble.registration(broker_id)) is not None and znode.owner == belief.session_id:

@@ -3,8 +3,8 @@
 Record lag is the distance from the committed offset to the high watermark. Time lag is the time since the high watermark passed the
 committed offset, estimated from periodic samples of the high watermark.
 
-If the committed offset is older than all samples, the time lag is the age of the record at that offset. The groups table fetches that
-record's timestamp.
+If the high watermark passed the committed offset before the oldest sample was taken, the age of the record at that offset is used as the
+time lag. The groups table in the UI fetches that record's timestamp.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ class _Watermarks:
         if at == 0:
             return times_ms[0]
         # The high watermark passed the offset between two samples, so interpolate. Assume that the records arrived at a constant rate
-        # during the last sampling interval before the second sample.
+        # during the sampling interval that ended with the later sample.
         span_ms = min(times_ms[at] - times_ms[at - 1], SAMPLE_INTERVAL_MS)
         share = (offset - offsets[at - 1]) / (offsets[at] - offsets[at - 1])
         return times_ms[at] - span_ms * (1.0 - share)
@@ -76,11 +76,11 @@ class Groups:
         offsets that are older than all high watermark samples. See :meth:`is_before_samples`.
         """
         self.is_fetching_times = False
-        """Whether the UI is polling record timestamps to compute time lag. If so, the last fetched timestamp remains in use after a new
-        commit, until the next timestamp arrives.
+        """Whether the UI is polling record timestamps to compute time lag. If so, after a group commits a new offset, the previous
+        timestamp is used until the next poll returns.
         """
         self._flights: dict[tuple[str, str, int], dict[int, InFlightLevel]] = {}
-        """In-flight record reports, keyed by (share group, topic, partition) and then by the reporting broker's id."""
+        """The in-flight records that brokers have reported, keyed by (share group, topic, partition) and then by broker id."""
 
     def flight_of(self, group_id: str, partition: Partition) -> InFlightLevel | None:
         """Return a share group's in-flight records for a partition. Reports from earlier leader epochs are ignored, because record locks do
@@ -90,7 +90,7 @@ class Groups:
         return next((report for report in reports if report.leader_epoch >= partition.leader_epoch), None)
 
     def stepped(self, event: RebalanceStepped, change: ChangeSet) -> None:
-        """Apply a rebalance step event."""
+        """Apply an event that describes one step of a rebalance."""
         self.rebalance_logs[event.group_id].step(event)
         change.parts.add(Part.GROUPS)
 
@@ -229,8 +229,8 @@ class Groups:
                     lag, lag_ms = lag + place.lag, max(lag_ms, place.lag_ms)
             if group.partitions:
                 if committed_count != group.committed_count:
-                    # A partition's lag is unknown until its first commit, so that commit makes the total lag jump. Reset the history, so
-                    # that the jump is not mistaken for a trend.
+                    # A partition's lag is unknown until the group first commits an offset for it, at which point the total lag jumps. Reset
+                    # the history, so that the jump is not mistaken for a trend.
                     group.committed_count, group.lag_history = committed_count, TimeSeries()
                 group.lag_history.add(now_ms, lag)
                 group.sample_times.add(now_ms)
@@ -240,8 +240,8 @@ class Groups:
             group.lag, group.lag_ms = lag, lag_ms
 
     def _update_share_start_offset(self, group: Group, place: GroupPartition, topics: Mapping[str, Topic]) -> int:
-        """Update a share group's start offset from the partition leader, whose value is more recent than the coordinator's. Returns the
-        number of later offsets that are already acknowledged or archived.
+        """Update a share group's start offset with the partition leader's value, which is more recent than the coordinator's. Returns how
+        many records after the start offset are already acknowledged or archived.
         """
         partition = topics[place.topic].partitions.get(place.partition) if place.topic in topics else None
         if partition is None or (flight := self.flight_of(group.group_id, partition)) is None:

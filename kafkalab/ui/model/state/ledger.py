@@ -27,7 +27,7 @@ from kafkalab.ui.model.core.changes import ChangeSet, Part
 
 
 class Scope(NamedTuple):
-    """A filter for the records that a page covers. An empty field matches everything."""
+    """A filter that selects which records a page reports on. An empty field matches everything."""
 
     topic: str = ""
     client_ids: frozenset[str] | None = None
@@ -70,13 +70,14 @@ class LedgerBook:
 
     def __init__(self) -> None:
         self._counts: dict[str, LedgerLevel] = {}
-        # For each kind of problem, the topics in which its count is nonzero.
+        # For each kind of problem, the topics that are affected by it.
         self._troubled: dict[str, dict[str, LedgerLevel]] = {kind: {} for kind in (*PRODUCER_KINDS, *GROUP_KINDS)}
         self._entries: dict[TopicPartition, dict[str, list[LedgerEntry]]] = {}  # keyed by partition, then by entry kind
-        self._found: dict[tuple[Scope, str], list[LedgerEntry]] = {}  # cache, because diagnoses repeat queries on each refresh
+        # Cached query results; the diagnoses run the same queries on every refresh.
+        self._found: dict[tuple[Scope, str], list[LedgerEntry]] = {}
 
     def fetched(self, group: str, topic: str, partition: int) -> range | None:
-        """The consecutive offsets that a group has fetched, up to the end of its latest fetch. None if unknown."""
+        """Return the contiguous range of offsets that a group has fetched, ending with its most recent fetch. Returns None if unknown."""
         for fetches in self._counts[topic].fetches if topic in self._counts else ():
             if fetches.group == group:
                 return next((range(start, end) for index, start, end in fetches.ranges if index == partition), None)
@@ -89,7 +90,7 @@ class LedgerBook:
         return self._entries.get(TopicPartition(topic, partition), {}).get("lost", ())
 
     def duplicated(self, topic: str, partition: int) -> Sequence[LedgerEntry]:
-        """The ranges of a partition's log that are duplicates."""
+        """Return the offset ranges in a partition that contain duplicate records."""
         return self._entries.get(TopicPartition(topic, partition), {}).get("duplicated", ())
 
     def entries(self, scope: Scope, kind: str = "") -> Sequence[LedgerEntry]:
@@ -124,7 +125,7 @@ class LedgerBook:
         return totals
 
     def knows(self, scope: Scope, kind: str) -> bool:
-        """Whether the scope contains any producer or group that this kind of count applies to."""
+        """Whether the ledger tracks the count named by ``kind`` for any producer or group in the scope."""
         return any(self._rows(self._counts, scope, kind))
 
     @staticmethod

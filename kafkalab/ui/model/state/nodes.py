@@ -28,9 +28,7 @@ REPORTS_WITHIN_MS: Final = 1_000.0
 the node's followers send requests twice a second.
 """
 EPOCH_UNKNOWN: Final = -2
-"""A placeholder for the epoch of a broker's previous registration. It is used if the broker started before the controller had reported any
-epoch for that broker.
-"""
+"""A placeholder for a broker's previous epoch. It is used when a broker starts before the controller has reported any epoch for it."""
 _SHUTTING_DOWN: Final = translatable("controlled shutdown")
 
 StateChanged = Callable[[Node, NodeState, float, ChangeSet], None]
@@ -105,7 +103,7 @@ class Nodes:
             self._earlier_epochs[node_id] = EPOCH_UNKNOWN
 
     def start_clock(self, now_ms: float) -> None:
-        """Set the start time of nodes that were expected before the first ``apply``."""
+        """Set the start time for nodes that were added by ``expect`` before the first call to ``apply``."""
         for node in self.by_id.values():
             node.since_ms = node.since_ms or now_ms
 
@@ -160,8 +158,8 @@ class Nodes:
         self._mark_running(event.node_id, event.at_ms, change)
 
     def _mark_running(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """Mark a node as running. A node reports its log loading progress long before it binds its ports, and such a report shows that the
-        process is running.
+        """Mark a node as running. A node starts reporting its log loading progress long before it binds its ports, so those reports are an
+        early sign that its process is running.
         """
         if self._away.pop(node_id, None) is not None:
             node = self.get_or_add(node_id, at_ms, change)
@@ -223,8 +221,8 @@ class Nodes:
         node.is_broker = True
         self._set_broker_epoch(node, event.broker_epoch)
         if not self.is_down(event.broker_id):
-            # The state update for this registration may have arrived before this event. If so, its epoch was wrongly attributed to the
-            # broker's previous process, so discard that entry.
+            # The new broker epoch may have arrived in a state update before this event did. In that case, it was mistaken for the epoch
+            # from before the restart, so discard that entry.
             self._earlier_epochs.pop(event.broker_id, None)
         node.fenced = True
         self.refresh(node, event.at_ms, change)
@@ -279,7 +277,7 @@ class Nodes:
             # registration may already have been reported.
             change.touch_node(broker_id)
         if self._earlier_epochs.get(broker_id) == EPOCH_UNKNOWN:
-            # The controllers loaded this registration from the metadata log, so it belongs to a previous broker process. That process's
+            # The controllers loaded this registration from the metadata log, so it is left over from an earlier run of the broker. The old
             # session may not have expired yet.
             self._earlier_epochs[broker_id] = level.broker_epoch
         self._set_broker_epoch(node, level.broker_epoch)

@@ -40,7 +40,7 @@ such.
 OWN_PREFIX: Final = "__kafkalab"
 """The name prefix of topics that KafkaLab creates for its own use. These topics are shown as internal and are omitted from the timeline."""
 CONFIRMED_WITHIN_MS: Final = 500.0
-"""The time allowed for an elected broker to confirm its leadership. The broker's report arrives a few telemetry intervals after the
+"""How long to wait for a newly elected broker to report that it is the leader. Its report arrives a few telemetry intervals after the
 controller reports the election.
 """
 
@@ -61,7 +61,7 @@ class Partitions:
         self.count = 0
         self.under_replicated: set[TopicPartition] = set()
         self.leaderless: set[TopicPartition] = set()
-        self.waiting: set[TopicPartition] = set()  # partitions that have a leader but block acks=all writes
+        self.waiting: set[TopicPartition] = set()  # partitions on which acks=all writes are blocked even though there is a leader
         self.hosted: dict[int, set[TopicPartition]] = {}  # keyed by broker id
         self.commits = Commits()
         self.unassigned: dict[lv.ReplicaKey, Replica] = {}
@@ -78,8 +78,8 @@ class Partitions:
         self._transactions = transactions
         self._colours_given = 0
         self._unconfirmed: dict[TopicPartition, float | None] = {}
-        """Partitions whose elected broker has not confirmed its leadership yet. Each value is the time at which the missing confirmation
-        was first noticed.
+        """Partitions whose newly elected leader has not yet reported that it has taken over. Each value is the time at which this was first
+        noticed.
         """
         self.event_handlers: Final[EventHandlers] = {ev.LogTruncated: self._log_truncated}
 
@@ -130,8 +130,8 @@ class Partitions:
             topic.colour = self._colours_given
             self._colours_given += 1
         if topic.internal != internal:
-            # Recount the replica roles. The counts may be wrong for partitions that were reported before their topic, because the topic's
-            # internal flag had to be guessed from its name.
+            # Recompute the replica counts. If a partition was reported before its topic, the topic name was used to guess whether it is
+            # internal, so the counts may be wrong.
             for partition in topic.partitions.values():
                 self._count_roles(partition, -1)
             topic.internal = internal
@@ -213,7 +213,9 @@ class Partitions:
             self._nodes.by_id[node_id].has_replicas = bool(self.hosted[node_id])
 
     def changed(self, event: ev.PartitionChanged, change: ChangeSet) -> LeaderElection | None:
-        """Apply a change committed by the controller. Returns the resulting election, if any, unless a later election is already known."""
+        """Apply a partition change committed by the controller. If the change elected a leader and no later election is known, return the
+        election.
+        """
         partition = self.find(event.topic, event.partition)
         if partition is None or event.new_leader_epoch < partition.leader_epoch:
             return None
@@ -290,8 +292,8 @@ class Partitions:
         self._record_leader(partition, at_ms)
 
     def _is_leader_back(self, partition: Partition) -> bool:
-        """Whether a leader that was marked as unavailable is now serving requests. A leader can be marked as unavailable if its election is
-        reported before the broker is known to be online.
+        """Whether a leader that was marked as unavailable is now serving requests. This can happen if the election was reported before the
+        broker was known to be online.
         """
         if partition.leader_lost_at_ms < 0 or self._nodes.is_offline(partition.leader):
             return False
@@ -386,8 +388,8 @@ class Partitions:
             self.refresh_roles(partition, at_ms, change)
 
     def refresh_shared(self, node_id: int, other: int, at_ms: float, change: ChangeSet) -> None:
-        """Refresh the partitions hosted by both brokers after the link between them is cut or healed. The link state determines whether
-        acks=all writes are blocked.
+        """Refresh the partitions that have replicas on both brokers, after the network link between the brokers is cut or restored. A cut
+        link can block acks=all writes.
         """
         for partition in self._all(self.hosted.get(node_id, set()) & self.hosted.get(other, set())):
             self.refresh_roles(partition, at_ms, change)

@@ -5,15 +5,16 @@ The client id alone is not enough, because libraries use the same default id eve
 following evidence, from most to least reliable:
 
 - A group member sends its member id to the coordinator, and an idempotent producer has a producer id.
-- Within a group, each partition is fetched by one connection, which belongs to the assigned member.
-  Once a connection is attributed to a group, it keeps that attribution until it closes.
-- A member needs a connection to the leader of each assigned partition. If only one connection fits, it belongs to the member.
-- An application has one data connection per broker, so two connections in concurrent use belong to two applications. Those applications are
-  distinguished by library, host or topics. An older connection does not count if it has been idle since a newer one opened, because the
-  client may have replaced it.
+- Within a group, each partition is fetched over a single connection, which must belong to the member that the partition is assigned to.
+  Once a connection is matched to a group, it stays with that group until it closes.
+- A member needs a connection to the leader of each assigned partition. If there is only one candidate connection, it must belong to that
+  member.
+- An application has one data connection per broker, so two connections that are active on the same broker at the same time must belong to
+  different applications. These are told apart by library, host or topics. A connection is ignored if it has been idle since a newer one
+  opened, because the client may simply have reconnected.
 
-Applications with the same id and behavior cannot be distinguished, so they are grouped and counted. If a default id could represent either
-one application or several, the UI shows a range instead of guessing.
+Applications with the same client id and behavior cannot be told apart, so they are shown together with a count. If it is unclear how many
+applications share a default client id, the UI shows the count as a range instead of guessing.
 """
 
 from __future__ import annotations
@@ -31,8 +32,9 @@ from kafkalab.ui.model.core.entities import Connection
 READ_IDLE_MS: Final = 2_000.0
 """A connection is considered to have stopped reading if it does not fetch again within this time."""
 SETTLED_AFTER_MS: Final = 2.5 * READ_IDLE_MS
-"""After a connection has been fetching for this long, it is attributed to a consumer without a group, unless the fetched partitions are
-assigned to a group that has no known reader for them. The delay allows time for a previous reader of the partitions to stop.
+"""How long to wait before concluding that a fetching connection belongs to a standalone consumer. The connection may be taking over
+partitions from another group member, which needs time to stop fetching. It is never considered standalone while its partitions are assigned
+to a group that has no known connection reading them.
 """
 CONCURRENT_USE_MS: Final = 500.0
 """Two connections count as concurrent only if the older one is still active this long after the newer one opened. The margin covers
@@ -123,7 +125,7 @@ def _producers(writing: Sequence[Connection]) -> list[list[Connection]]:
 
 
 def _claim_for_members(readers: Sequence[Connection], members: Sequence[Member], connected: Container[str | None], now_ms: float) -> None:
-    """Correct the attribution of a member's connection that was classified as having no group.
+    """Reassign a connection to its group member if it was mistaken for a standalone consumer's connection.
 
     This can happen during a failover, if the member also keeps fetching from the old leader, or if its assignment is reported late.
 
@@ -145,7 +147,7 @@ def _claim_for_members(readers: Sequence[Connection], members: Sequence[Member],
 
 
 def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], now_ms: float) -> list[tuple[Connection, tuple[str, ...]]]:
-    """Pair each fetching connection with its group, or with several candidate groups if the group is ambiguous."""
+    """Determine which group each fetching connection belongs to. If that is ambiguous, return all the candidate groups."""
     unknown = [reader for reader in readers if reader.reads_for is None]
     assigned: dict[tuple[str, int], set[str]] = {}
     for member in members if unknown else ():
@@ -154,7 +156,7 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
     for connection in readers:
         if connection.reads_since_ms < 0:
             connection.reads_since_ms = now_ms
-    # Assignments may keep changing until this time, so do not conclude any earlier that a consumer has no group.
+    # Assignments may keep changing until this time, so wait until then before concluding that a consumer has no group.
     settled_ms = SETTLED_AFTER_MS + max((member.stable_since_ms for member in members), default=0.0)
     while True:
         # Within a group, only one connection reads each partition. Once that connection is known, other connections that read the partition
@@ -174,8 +176,8 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
             break
         unknown = [reader for reader in unknown if reader.reads_for is None]
     present = {member.group_id for member in members}
-    # If a connection's group no longer has a member with this client id, the consumer has left or was removed. It is now treated as reading
-    # without a group.
+    # If a connection's group no longer has a member with this client id, the consumer has left or was removed. Treat it as a standalone
+    # consumer from now on.
     known = {
         reader.key: reader.reads_for if reader.reads_for in present else NO_GROUP for reader in readers if reader.reads_for is not None
     }
@@ -189,18 +191,18 @@ def _possible_groups(
 ) -> tuple[str, ...]:
     wanted = {group_id for tp in reader.level.reads for group_id in vacant.get(tp, ())}
     if not wanted:
-        # No group appears to need a reader for these partitions. However, a group's previous reader may have just stopped, or its new
-        # assignment may not have been reported yet.
+        # Every group that is assigned these partitions already seems to be reading them over another connection. However, that connection
+        # may have just stopped fetching, or a new assignment may not have been reported yet.
         wanted = {group_id for tp in reader.level.reads for group_id in assigned.get(tp, ())}
         return tuple(sorted(wanted)) if len(wanted) == 1 else (NO_GROUP,)
     if any(rivals[tp] > len(vacant.get(tp, ())) for tp in reader.level.reads):
-        # This partition has more reading connections than assigned groups, so at least one connection has no group.
+        # More connections are reading this partition than the groups can account for, so at least one must belong to a standalone consumer.
         wanted.add(NO_GROUP)
     return tuple(sorted(wanted))
 
 
 def _vacant(assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connection], now_ms: float) -> dict[tuple[str, int], set[str]]:
-    """For each assigned partition, return the groups in which no known connection is currently reading that partition."""
+    """For each partition, return the groups that are assigned the partition but have no known connection reading it."""
     vacant = dict(assigned)
     for reader in readers:
         if reader.reads_for and now_ms - reader.fetched_at_ms < READ_IDLE_MS:
@@ -215,9 +217,9 @@ def _vacant(assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connect
 def _count(connections: Sequence[Connection]) -> tuple[int, int]:
     """Return lower and upper bounds on the number of applications that own these connections.
 
-    Connections that write different topics to different brokers may belong to one application or to several. If they share an explicitly
-    configured client id, they are assumed to be one application until proven otherwise. No such assumption is made for a library's default
-    client id.
+    Connections that produce to different topics on different brokers may belong to one application or to several. If they share an
+    explicitly configured client id, they are assumed to belong to one application until proven otherwise. No such assumption is made for a
+    library's default client id.
     """
     least = _max_concurrent(connections)
     if any(connection.producer_ids for connection in connections) or not is_default_id(connections[0].level.client_id):
@@ -253,8 +255,8 @@ def _split(connections: Sequence[Connection]) -> list[list[Connection]]:
     if programs > 1:
         for mark in (_software, _host, _topics):
             parts = _connected_components(together, mark)
-            # Reject a split that produces more applications than necessary. A single application may write to different topics on different
-            # brokers.
+            # Do not split the connections into more applications than are known to exist. A single application may write to different
+            # topics on different brokers.
             if len(parts) > 1 and sum(map(_max_concurrent, parts)) == programs:
                 return [piece for part in parts for piece in _split(part)]
     return [together]

@@ -53,8 +53,8 @@ class QuorumTracker:
         members = self._quorum.members
         if event.epoch >= self._quorum.epoch:
             self._nodes.get_or_add(event.node_id, event.at_ms, change).is_controller = True
-            # Members report the new epoch slightly after the election, so update them now to keep the display consistent. Skip members that
-            # are isolated from the winner, because they do not learn about the election.
+            # Members report the new epoch shortly after the election. Update them now to keep the display consistent, but skip members that
+            # are isolated from the new leader, because they will not learn about the election.
             for member in members.values():
                 is_behind = member.epoch < event.epoch or (member.node_id, member.epoch) == (event.node_id, event.epoch)
                 if is_behind and not self._faults.is_cut(member.node_id, event.node_id):
@@ -62,7 +62,7 @@ class QuorumTracker:
                     if not member.is_observer:
                         member.state = "leader" if member.node_id == event.node_id else "follower"
             gap_ms = self._set_leader(event.node_id, event.epoch, event.at_ms, change)
-        # The event's cause only says that the winner got a majority. Use the reason why the winner became a candidate instead.
+        # The cause in the event only says that the new leader won a majority. Show why it started the election instead.
         winner = members.get(event.node_id)
         cause = (winner.candidacy_cause if winner is not None else "") or event.cause
         election = QuorumElection(event.at_ms, event.node_id, event.epoch, event.votes, cause, gap_ms)
@@ -124,8 +124,8 @@ class QuorumTracker:
         self._failover.lead_row(self._failover.quorum, None, 0, at_ms)
 
     def refresh(self, at_ms: float, change: ChangeSet) -> None:
-        """Determine the active controller from the members that have the latest epoch. The leader that they report counts only if it is
-        running and can still commit.
+        """Determine the active controller, which is the leader reported by the members with the latest epoch. That leader is ignored unless
+        it is running and can still commit records.
         """
         leader_id, epoch = -1, self._quorum.epoch
         for member in self._quorum.members.values():

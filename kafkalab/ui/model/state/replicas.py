@@ -21,7 +21,8 @@ class ReplicaReports:
         self._partitions = partitions
         self._nodes = nodes
         self._transactions = transactions
-        self._unplaced: dict[lv.ReplicaKey, lv.ReplicaLevel] = {}  # broker updates for replicas that the controller has not announced
+        # Updates from brokers about replicas that the controller has not reported yet.
+        self._unplaced: dict[lv.ReplicaKey, lv.ReplicaLevel] = {}
         self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # stored because brokers send these log details only when they change
         self._unplaced_segments: dict[lv.SegmentsKey, lv.SegmentsLevel] = {}
         self._older: dict[lv.SegmentsKey, tuple[lv.SegmentFacts, ...]] = {}
@@ -56,8 +57,8 @@ class ReplicaReports:
         partition = self._partitions.find(key.topic, key.partition)
         replica = None if partition is None else partition.replicas.get(key.node_id)
         if partition is None or replica is None:
-            # The replica is unknown. Either it is new and the controller has not announced it yet, or it was deleted and this broker update
-            # is late.
+            # The replica is unknown. Either it is new and the controller has not reported it yet, or it was deleted before this update
+            # arrived from the broker.
             if level is None:
                 self._partitions.unassigned.pop(key, None)
             else:
@@ -78,7 +79,8 @@ class ReplicaReports:
                 if partition.silent:
                     self._partitions.refresh_wait(partition, now_ms)
             if partition.is_stalled and moved:
-                # Clear the stall now rather than at the next sample, so that the recorded producer wait time is exact.
+                # The high watermark advanced, so the partition is no longer stalled. Record that immediately, because waiting for the next
+                # sample would overstate how long producers were blocked.
                 partition.is_stalled = False
                 self._partitions.refresh_roles(partition, now_ms, change)
             if level.open_producer_id >= 0 or partition.open_producer_id >= 0:

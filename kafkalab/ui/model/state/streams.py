@@ -14,7 +14,7 @@ from kafkalab.ui.model.core.entities import Connection, Partition
 from kafkalab.ui.model.core.rates import SteadyRateMeter
 
 PROCESS_ID_SHOWN: Final = 8
-"""The number of process UUID characters shown to identify an instance."""
+"""How many characters of the process UUID are shown to identify an instance."""
 FindPartition = Callable[[str, int], Partition | None]
 
 
@@ -32,7 +32,7 @@ class StreamsInstance:
     @property
     def name(self) -> str:
         """The instance's display name. This is its ``client.id`` if the user configured one, and otherwise a shortened process id. A
-        default ``client.id`` is recognized because it ends with the process id.
+        ``client.id`` that ends with the process id is assumed to be the default.
         """
         return self.client_id if self.client_id and self.process_id not in self.client_id else self.process_id[:PROCESS_ID_SHOWN]
 
@@ -53,7 +53,7 @@ class StreamsApplication:
     written: frozenset[str] = frozenset()  # topics that the application's producers have written to
     global_topics: frozenset[str] = frozenset()
     positions: dict[tuple[str, int], int] = field(default_factory=dict)  # fetch offsets
-    read_counts: dict[str, int] = field(default_factory=dict)  # keyed by topic
+    read_counts: dict[str, int] = field(default_factory=dict)  # number of records read, keyed by topic
     read_rates: dict[str, SteadyRateMeter] = field(default_factory=dict)
 
     def update(self, level: GroupLevel, now_ms: float) -> None:
@@ -88,8 +88,8 @@ class StreamsApplication:
         self.restores = tuple(
             restores(self.level, connections, lambda *tp: None if (partition := find(*tp)) is None else partition.high_watermark)
         )
-        # Check fetch positions against the current assignment. A connection keeps reporting its last fetch even after the task or the
-        # partition leader has moved.
+        # Ignore fetch positions that do not match the current assignment. A connection's last fetch is still reported after the task or the
+        # partition leader has moved elsewhere.
         assigned = {(member.client_id, tp) for member in self.level.members for tp in member.assignment}
         positions: dict[tuple[str, int], int] = {}
         for connection in connections:

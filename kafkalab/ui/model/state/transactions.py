@@ -15,7 +15,9 @@ from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.entities import Partition, Transaction
 
 HELD_LONG_MS: Final = 2_000
-"""A partition is flagged when a transaction blocks it for longer than this. Most transactions take a few milliseconds."""
+"""A partition is flagged if an open transaction holds back its last stable offset for longer than this. Most transactions take a few
+milliseconds.
+"""
 
 
 class Transactions:

@@ -16,7 +16,8 @@ _IMPORTANCE: Final = {Tone.ERROR: 3, Tone.WARN: 2, Tone.OK: 1}
 
 
 def most_important_recent(rows: Sequence[TimelineRow], now_ms: float) -> TimelineRow:
-    """Return the most severe recent row, preferring newer rows. If no row is recent, return the newest row.
+    """Return the most severe of the recent timeline rows, or the newest of them in case of a tie. If there are no recent rows, return the
+    last row.
 
     A problem is skipped if a later row reports that the same entity has recovered. ``rows`` must not be empty.
     """

@@ -36,8 +36,8 @@ class LogNarrator:
         # election, even during a normal startup.
         glyph, tone = ("▼", Tone.TEXT) if event.topic == METADATA_TOPIC else ("▲", Tone.WARN)
         self._timeline.tell(event, glyph, tone, Link.replica(event.topic, event.partition, event.node_id))
-        # Stop merging ISR changes into earlier timeline rows. A replica that rejoins the ISR after this truncation must appear below the
-        # truncation's row.
+        # Start a new timeline row for any further ISR changes. If they were merged into an earlier row, a replica would appear to have
+        # rejoined the ISR before it truncated its log.
         self._timeline.close("isr")
 
     def _log_recovered(self, event: ev.LogRecovered) -> None:

@@ -94,8 +94,8 @@ class NodeNarrator:
             self._failover.mark(event.at_ms, row.headline, Tone.OK, node.link)
 
     def _raft_state_changed(self, event: ev.RaftStateChanged) -> None:
-        # Skip a state change to leader, because the election has its own timeline row. Also skip state changes on brokers, which only
-        # follow the quorum leader.
+        # Skip transitions to the leader state, because the election has its own timeline row. Also skip quorum state changes on brokers,
+        # which are only observers.
         node = self._nodes.get(event.node_id)
         if event.new_state == "leader" or (node is not None and node.is_broker and not node.is_controller):
             return

@@ -1,4 +1,6 @@
-"""Timeline rows for topics and partitions: configs, leaders, ISRs, reassignments and first writes."""
+"""Timeline rows for topic and partition events: config, leader and ISR changes, reassignments, and each client's first acknowledged
+write.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +46,8 @@ class PartitionNarrator:
     def _topic_creation_failed(self, event: ev.TopicCreationFailed) -> None:
         if event.error == Errors.TOPIC_ALREADY_EXISTS.name:
             return  # Do not add a timeline row, because many applications try to create their topics on every startup.
-        # Merge rows by cause. Clients may request the same topic from several brokers, and one cause may affect many topics.
+        # Merge failures with the same cause into one row. Clients may ask several brokers to create the same topic, and many topics may
+        # fail for the same reason.
         key: tuple[object, ...] = ("not created", event.cause)
         joined = self._timeline.joinable(key, event)
         if joined is None:
@@ -174,7 +177,7 @@ class PartitionNarrator:
             partition = self._partitions.find(event.topic, event.partition)
             # A new partition has no election time, because its initial leader is assigned without an election.
             since = -1.0 if partition is None or partition.election is None else partition.elected_at_ms
-            # Attribute the write to the failover only if it closely follows the election. A much later write may come from a producer that
+            # Show the time since the election only if the write happened soon after it. A much later write may come from a producer that
             # has only just started.
             follows_election = 0 <= since <= event.at_ms <= since + FIRST_WRITE_WINDOW_MS
             after = tr("{span} after the election").format(span=format_ms(event.at_ms - since)) if follows_election else ""

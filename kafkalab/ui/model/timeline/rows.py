@@ -39,7 +39,7 @@ EventWriters = Mapping[type[ev.Event], Callable[[Any], None]]
 class TimelineRow:
     """The description of an event. Recent rows may be rewritten when similar events are merged into them."""
 
-    number: int  # zero-based sequence number, counting removed rows
+    number: int  # zero-based sequence number; not affected when older rows are removed
     at_ms: float
     glyph: str
     tone: Tone
@@ -54,7 +54,7 @@ class TimelineRow:
 
 @dataclass(slots=True)
 class JoinedRow:
-    """A row that is still open for merging more events. It holds the data needed to rebuild the row's text."""
+    """A timeline row that more events can still be merged into, along with the data needed to rebuild its text."""
 
     row: TimelineRow
     names: list[str] = field(default_factory=list)
@@ -129,7 +129,7 @@ class TimelineRows:
             self._rewritten_from = row.number
 
     def joinable(self, key: tuple[object, ...], event: ev.Event) -> JoinedRow | None:
-        """Return the row that an event can be merged into, or None if there is no such row or the event is too late."""
+        """Return the row that an event can be merged into, or None if there is no matching row or the row is too old."""
         joined = self._joinable.get(key)
         return joined if joined is not None and 0 <= event.at_ms - joined.row.at_ms <= JOIN_WINDOW_MS else None
 
@@ -169,5 +169,5 @@ def partition_names(names: list[str]) -> str:
 
 
 def dots(*parts: str) -> str:
-    """Join the non-empty parts with dots."""
+    """Join the non-empty parts with " · " as the separator."""
     return " · ".join(part for part in parts if part)

@@ -15,7 +15,7 @@ class WindowVoice(Voice):
     """Formats event text for the UI: translates it, adds thousands separators and shortens long lists."""
 
     def tr(self, text: str) -> str:
-        # Remove the glossary term markers, because there are many timeline rows and they stay in memory for a long time.
+        # Strip the glossary markup to save memory. There are many timeline rows, and they are kept for a long time.
         return unmarked(language.tr(text))
 
     def trn(self, singular: str, plural: str, n: int, /, **values: object) -> str:

@@ -41,7 +41,7 @@ def _set_paragraph_spacing(document: QTextDocument) -> None:
 
 
 class _Browser(QTextBrowser):
-    """Scales images down to the text width."""
+    """A text browser that scales images down to fit the width of the text."""
 
     def loadResource(self, kind: int, name: QUrl | str) -> object:
         resource = super().loadResource(kind, name)
@@ -78,7 +78,7 @@ class ManualDialog(FormDialog):
         self.show_page(FIRST_PAGE)
 
     def show_page(self, name: str) -> None:
-        """Show a page, or one of its sections: ``window.md#tables``."""
+        """Show a manual page or a section within it, such as ``window.md#tables``."""
         name, _, section = name.partition("#")
         self.browser.setSource(QUrl.fromLocalFile(str(self._folder / name)), QTextDocument.ResourceType.MarkdownResource)
         # Search for the heading manually, because Qt does not create anchors for Markdown headings.

@@ -11,7 +11,7 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def add_change(context: WindowContext, action: Action) -> None:
-    """Add an action that changes the cluster. The action's menu and tooltip are taken from the first cluster command that it runs."""
+    """Register an action that modifies the cluster. Its menu placement and tooltip are taken from the first command that it runs."""
     command = next(iter(action.commands))
     marks, tip = COMMANDS[command].marks, tip_of(command, f"lab.{command}(…)")
     context.registry.add(

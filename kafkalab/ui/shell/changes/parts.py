@@ -49,7 +49,7 @@ class ToolLine(CopyBox):
         self.show_tool(())
 
     def show_tool(self, words: Sequence[str]) -> None:
-        """Show a Kafka CLI command and its arguments. An empty ``words`` clears the command."""
+        """Show a Kafka CLI command and its arguments, or clear the display if ``words`` is empty."""
         if words != self._shown:
             self._shown = words
             access = self._context.gateway.access()

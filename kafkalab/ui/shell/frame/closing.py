@@ -46,7 +46,7 @@ class ClosingOverlay(QWidget):
 
     def begin(self) -> None:
         """Show the overlay."""
-        # Install the event filter only when the overlay is shown, because the filter is called for every frame.
+        # The event filter runs on every frame, so avoid that overhead until the overlay is actually shown.
         self._window.installEventFilter(self)
         self.setGeometry(self._window.rect())
         self.refresh()

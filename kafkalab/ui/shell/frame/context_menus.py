@@ -22,7 +22,7 @@ screen.
 
 
 def context_menu(context: WindowContext, link: Link) -> QMenu:
-    """Build the menu of actions registered for an entity or list page, by section. Destructive actions come last."""
+    """Build the context menu for an entity or a list page, with its actions grouped into sections. Destructive actions come last."""
     menu = QMenu(context.window)
     menu.setToolTipsVisible(True)
     key = link.name if link.kind is LinkKind.PLACE else link.kind

@@ -21,8 +21,8 @@ GUIDE_WIDTH: Final = 340
 TIMELINE_HEIGHT: Final = 222
 LOW_TIMELINE_HEIGHT: Final = 174
 TALL_FROM: Final = 820
-"""Below this window height, the timeline is made smaller to leave more room for the central pane. Laptop screens are typically below this
-height.
+"""If the window is shorter than this, the timeline shrinks to leave more room for the central pane. This is typically the case on a
+laptop.
 """
 _AREAS: Final = {
     SIDEBAR: Qt.DockWidgetArea.LeftDockWidgetArea,

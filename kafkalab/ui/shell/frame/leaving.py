@@ -20,7 +20,7 @@ _NAME: Final = "leaving"
 
 
 def ask_to_leave(context: WindowContext, leave: Callable[[], object], programs: Sequence[str] = ()) -> None:
-    """Call ``leave`` after the user confirms, or immediately if no job is running and ``programs`` is empty."""
+    """Ask the user for confirmation, and then call ``leave``. The prompt is skipped if no job is running and ``programs`` is empty."""
     for earlier in context.window.findChildren(QMessageBox, _NAME):
         earlier.reject()
     texts, details = [], []

@@ -1,4 +1,4 @@
-"""The menu bar, built from the placement that each action declares."""
+"""Builds the menu bar. Each action declares where in the menus it belongs."""
 
 from __future__ import annotations
 

@@ -27,7 +27,7 @@ _KEYS: Final = (
     ("go.transactions", CLIENTS, "transactions"),
     ("go.access", CLUSTER, "refusals"),
 )
-"""The targets of Ctrl+1 to Ctrl+9."""
+"""The pages and tabs that Ctrl+1 to Ctrl+9 switch to."""
 
 
 class Navigation:
@@ -138,8 +138,8 @@ class Navigation:
                 return
 
     def _find(self) -> None:
-        # *Find* skips the sidebar. After selecting a topic in the sidebar, the user most likely wants to search that topic. The sidebar
-        # itself can be filtered just by typing.
+        # The *Find* action never focuses the sidebar, because a user who has just selected a topic there most likely wants to search within
+        # that topic. The sidebar itself can be filtered just by typing.
         stage, timeline = self._context.stage, self._docks[TIMELINE]
         if (self._has_focus(timeline) and _focus_filter(timeline)) or _focus_filter(stage.tab):
             return
@@ -161,7 +161,7 @@ def _focus_filter(pane: QWidget) -> bool:
 
 
 def _focus_within(pane: QWidget) -> bool:
-    """Focus a pane's rows, falling back to its first control. Returns False if there is nothing to focus."""
+    """Move the focus to a pane's table or list, or to its first control if it has neither. Returns False if there is nothing to focus."""
     controls = [
         child
         for child in pane.findChildren(QWidget)

@@ -1,7 +1,7 @@
 """Keeps the page, the sidebar, the inspector and the selection in sync.
 
-The selection is either the subject of the page, such as a topic, or an item on that page, such as a partition. Selecting an item on the
-page opens the inspector.
+The selection is either the entity that the page is about, such as a topic, or an item on that page, such as a partition. Selecting an item
+on the page opens the inspector.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ class Showing(QObject):
         self._subject: Link | None = None
         self._is_returning = False
         self._awaited: Link | None = None
-        """The entity whose page was closed because the entity does not exist at the displayed time. The page is reopened once the entity
-        exists again.
+        """The entity whose page had to be closed because the entity does not exist at the point in time being viewed. The page is reopened
+        once it exists again.
         """
         context.selection.changed.connect(self._selected)
         context.selection.returned.connect(self._return_to_page)
@@ -67,8 +67,8 @@ class Showing(QObject):
             context.show_link(self._awaited)
             return
         if page.place and subject is not None and context.selection.link is None:
-            # The page was empty when it opened, and now has an entity to show. Select that entity, so that the page does not switch if
-            # another entity is later added ahead of it in the list.
+            # The page was empty when it was opened, and now shows the first entity in the list. Select that entity explicitly, so that the
+            # page keeps showing it if another one is inserted before it.
             context.selection.select(subject)
             return
         self._subject = subject
@@ -98,8 +98,8 @@ class Showing(QObject):
         self._inspector.setVisible(is_part or context.inspector.has_detail)
 
     def close_inspector(self) -> None:
-        """Close the inspector, and move the selection back to the subject of the page. If the inspector was showing a detail such as a
-        record, the selection is left unchanged.
+        """Close the inspector, and select the entity that the current page is about. If the inspector was showing a custom widget, such as
+        a record's details, the selection is left unchanged.
         """
         context = self._context
         if context.inspector.has_detail:

@@ -27,13 +27,15 @@ from kafkalab.ui.widgets.filter_field import FilterField, type_into
 GAP: Final = 6
 EXPANDED_MAX: Final = 50
 HIDDEN_DIAGNOSED_MAX: Final = 24
-"""The maximum number of entities inside collapsed rows that are checked for problems in each periodic refresh. There may be hundreds, so
-they are processed round-robin.
+"""How many of the entities hidden under collapsed sidebar rows are checked for problems on each periodic refresh. There may be hundreds, so
+they are checked round-robin.
 """
 
 
 def share_rows(wanted: Sequence[int], available: int) -> list[int]:
-    """Divide the available rows among sections. Short sections get all they need, and long sections share the rest equally."""
+    """Divide the sidebar's height, measured in rows, among its sections. Short sections are shown in full, and long sections share the
+    remaining space equally.
+    """
     given = [1] * len(wanted)
     for done, section in enumerate(sorted(range(len(wanted)), key=wanted.__getitem__)):
         given[section] = max(1, min(wanted[section], available // (len(wanted) - done)))
@@ -55,7 +57,7 @@ class Sidebar(QWidget):
         self._following = False
         self._shown: tuple[Link | None, ...] = ()
         self._model = SidebarModel(cluster, places, self)
-        self._hidden_tones: dict[Link, Tone | None] = {}  # the least recently diagnosed entity comes first
+        self._hidden_tones: dict[Link, Tone | None] = {}  # ordered by when each entity was last checked for problems, oldest first
         self._layout_timer = QTimer(self, singleShot=True, interval=0)
         self._layout_timer.timeout.connect(self._lay_out)
         # Connect this slot before the tree views connect their slots, so that it runs first.
@@ -151,13 +153,13 @@ class Sidebar(QWidget):
         self._model.apply(changes, now_ms)
 
     def tick(self, now_ms: float) -> None:
-        """Update the relative times and the diagnosis symbols."""
+        """Update the relative timestamps and the warning symbols."""
         self._model.tick(now_ms)
         self._mark_visible_rows()
 
     def show_first_of(self, *links: Link | None) -> None:
-        """Highlight the row for the first link that appears in the sidebar. Folders expand to reveal a new selection, but topics stay
-        collapsed.
+        """Highlight the first of the given entities that has a row in the sidebar. Collapsed folders are expanded to reveal a new
+        selection, but collapsed topics are not.
         """
         self._hide_unlisted()
         current = self._tree.currentIndex()

@@ -26,15 +26,13 @@ INDENT: Final = 12
 WIDTH_MIN: Final = 150
 ARROW: Final = 3
 SHIFT: Final = 6
-"""Pixels added to Qt's indentation."""
+"""Extra indentation for sidebar rows, in pixels, on top of the indentation that Qt applies."""
 _LEFT: Final = int(Qt.AlignmentFlag.AlignVCenter)
 _RIGHT: Final = _LEFT | int(Qt.AlignmentFlag.AlignRight)
 
 
 def fit_remark(index: Index, mark: str, metrics: QFontMetrics, room: int) -> str:
-    """Fit a row's trailing text into the available width. If the text is too long, fall back to its short form or to just the diagnosis
-    symbol.
-    """
+    """Fit a sidebar row's status text into the available width. If the text is too long, use its short form or just the warning symbol."""
     remark = f"{mark} {index.data(RemarkRole)}".strip()
     if metrics.horizontalAdvance(remark) > room and (brief := index.data(BriefRemarkRole)):
         remark = f"{mark} {brief}".strip()
@@ -105,7 +103,8 @@ class SectionTree(QTreeView):
         self.viewport().update()
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        # Do not select a row when the section gains keyboard focus. Otherwise, pressing Tab would open each section's page.
+        # Do not select a row when the section gains keyboard focus. Otherwise, tabbing through the sidebar would switch pages at every
+        # section.
         if not self.currentIndex().isValid() and event.reason() != Qt.FocusReason.MouseFocusReason:
             with QSignalBlocker(self.selectionModel()):
                 self.selectionModel().setCurrentIndex(self.heading, QItemSelectionModel.SelectionFlag.NoUpdate)

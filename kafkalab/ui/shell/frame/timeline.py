@@ -44,7 +44,9 @@ class TimelinePanel(QWidget):
     activated = Signal(object)
     why_requested = Signal(object)  # emits the Event to explain
     moment_chosen = Signal(float)
-    """Emits the time of a clicked row. While the UI shows a past state, selecting a row with the keyboard also emits this signal."""
+    """Emits the timestamp of the row that the user clicked. While the user is viewing the history, selecting a row with the keyboard also
+    emits this signal.
+    """
 
     def __init__(self, cluster: ClusterModel, selection: Selection, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -169,7 +171,7 @@ class TimelinePanel(QWidget):
             self._scroll_to_end()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        # Show only complete rows, and leave the remaining height empty.
+        # Add a bottom margin so that the last visible row is not cut off.
         self._column.setContentsMargins(0, 0, 0, self.height() % ROW_HEIGHT)
         super().resizeEvent(event)
 

@@ -94,7 +94,7 @@ class FactRow(QWidget):
             self._words = label("", wrap=True)
             self._words.setParent(self)
             self._words.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
-            # Align the first line with the name.
+            # Align the first line of the value with the property name.
             self._words.setContentsMargins(0, WORDS_MARGIN, 0, WORDS_MARGIN)
         words = breakable(visible(fact.value))
         if self._words.text() != words:
@@ -124,7 +124,7 @@ class FactRow(QWidget):
     def _widths(self, width: int) -> tuple[int, int, int]:
         """Return the widths of the name, the value and the button for the given row width.
 
-        The name is narrowed to ``LABEL_SHARE`` of the row only if the value needs the space.
+        If the value needs more space, the name is limited to the fraction of the row width given by ``LABEL_SHARE``.
         """
         shown = self._button is not None and not self._button.isHidden()
         button = self._button.sizeHint().width() if shown and self._button is not None else 0

@@ -209,12 +209,12 @@ class InspectorPanel(QWidget):
 
     @property
     def detail(self) -> QWidget | None:
-        """The widget that is shown instead of the selection."""
+        """The custom widget that is displayed in place of the selected item's properties."""
         return self._detail
 
     @property
     def has_detail(self) -> bool:
-        """Whether a widget is shown instead of the selection."""
+        """Whether a custom widget is displayed in place of the selected item's properties."""
         return self._detail is not None
 
     def refresh(self, now_ms: float) -> None:
@@ -249,11 +249,13 @@ class InspectorPanel(QWidget):
         self._metrics.show_facts(found.metrics_title, found.metrics)
 
     def add_button(self, kind: LinkKind, action: str, text: str) -> None:
-        """Add an action button for all entities of a kind."""
+        """Add an action button that appears whenever an entity of the given kind is selected."""
         self._added_buttons.setdefault(kind, []).append((action, text))
 
     def show_detail(self, widget: QWidget | None) -> None:
-        """Show a widget, such as a record, instead of the selection. Pass None to show the selection again."""
+        """Display a custom widget, such as a record's details, in place of the selected item's properties. Pass None to show the properties
+        again.
+        """
         if self._detail is not None and self._detail is not widget:
             self._detail.hide()
         is_change, self._detail = widget is not self._detail, widget

@@ -1,8 +1,8 @@
 """Fetches the contents of the records that are visible in the log view. They are read from the brokers, whereas everything else in the view
 comes from telemetry.
 
-A broker cannot be queried if it is down or the user has rewound. In those cases, the records come from earlier reads and from captured
-requests.
+A broker cannot be queried while it is down or while the user is viewing the history. In those cases, the records come from earlier reads
+and from captured requests.
 """
 
 from __future__ import annotations
@@ -30,9 +30,11 @@ PAUSE_MS: Final = 300
 requests.
 """
 AROUND: Final = 16
-"""The number of extra records to prefetch on each side of the visible range, to cover small scrolls."""
+"""The number of extra records to prefetch on each side of the visible range, so that scrolling a short distance does not require another
+read.
+"""
 CAPTURED_REQUESTS: Final = 500
-"""The number of captured Produce requests to search for record contents when the user has rewound."""
+"""How many captured Produce requests to search for record contents while the user is viewing the history."""
 
 
 class CellsQuestion(NamedTuple):
@@ -47,7 +49,7 @@ class CellsQuestion(NamedTuple):
 
 
 class CellReader(QObject):
-    """Reloads records when the view scrolls or a log changes, one job at a time."""
+    """Reloads records when the view scrolls or a log changes. Only one background read runs at a time."""
 
     answered = Signal()
 
@@ -172,7 +174,7 @@ class CellReader(QObject):
         self._pause.start()
 
     def _clear_cells(self) -> None:
-        """Discard the displayed records, because the same offset may hold a different record at the newly displayed time."""
+        """Discard the displayed records after a jump in time, because the same offsets may now refer to different records."""
         if self._job is not None:
             self._job.cancel()
         self._answers, self._writes, self._recalled, self._searched = {}, {}, [], []

@@ -23,7 +23,7 @@ from kafkalab.ui.widgets.log_picture.view import ZOOM_STEP, LogPicture
 class LogPanel(QFrame):
     """A panel with the log view, its overview strip and its buttons.
 
-    :param leading: controls placed before the overview.
+    :param leading: controls to place to the left of the overview strip.
     """
 
     def __init__(self, context: WindowContext, make_scene: Callable[[], Scene], *leading: QWidget) -> None:

@@ -1,4 +1,6 @@
-"""Shows a record's bytes in its segment file: the batch fields next to a hex dump, with linked highlighting."""
+"""Shows how a record is stored in its segment file. The batch fields appear next to a hex dump, and highlighting is synchronized between
+the two.
+"""
 
 from __future__ import annotations
 

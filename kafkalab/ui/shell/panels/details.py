@@ -1,4 +1,4 @@
-"""The Details tab, which shows the properties and event history of the page's entity."""
+"""The Details tab, which shows the properties and event history of the entity that a page is about."""
 
 from __future__ import annotations
 

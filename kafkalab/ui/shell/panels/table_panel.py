@@ -26,7 +26,7 @@ class TablePanel(QWidget, Generic[Row]):
     """Shows the rows passed to :meth:`set_rows`.
 
     :param settings_key: the key under which columns and sort order are saved.
-    :param kind: the link kind of the rows, if the table uses the shared selection and context menus.
+    :param kind: the kind of entity that each row represents. Set this to connect the table to the shared selection and context menus.
     :param growing: the column that takes up the spare width; -1 for none.
     :param hidden: the columns that stay hidden until the user enables them in the header menu.
     :param sort: the initial sort column; -1 keeps the given row order.

@@ -16,8 +16,8 @@ from kafkalab.ui.widgets.row_table import RowTable
 class TableSelection(QObject):
     """Keeps a table's current row and the shared selection in sync.
 
-    :param kind: the link kind of the rows.
-    :param open_menu: opens a link's context menu at a screen position.
+    :param kind: the kind of entity that each row represents.
+    :param open_menu: a callback that opens an entity's context menu at a screen position.
     """
 
     def __init__(self, table: RowTable, selection: Selection, kind: LinkKind, open_menu: Callable[[Link, QPoint], None]) -> None:

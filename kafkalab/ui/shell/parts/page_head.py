@@ -28,7 +28,9 @@ HEIGHT: Final = 50
 TEXT_WIDTH_MIN: Final = 440
 """The minimum width of a diagnosis's text. If there is not enough room, the buttons move below the text."""
 MARKS: Final = {Tone.WARN: "▲", Tone.ERROR: "✕"}
-"""Diagnosis symbols for the page and the sidebar. Diagnoses with other tones are informational and have no symbol."""
+"""The symbol shown on the page and in the sidebar for each diagnosis severity. Severities that are not listed are informational and have no
+symbol.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +42,7 @@ class Diagnosis:
     actions: tuple[NoticeAction, ...] = ()
     tone: Tone = Tone.WARN
     others: tuple[Diagnosis, ...] = ()
-    """Additional problems with the same entity. They are collapsed into a counter that the user can click to view them."""
+    """Additional problems with the same entity. Only their count is shown at first, and the user can click it to view them."""
 
     @classmethod
     def of_notice(cls, notice: Notice | None) -> Diagnosis | None:
@@ -166,7 +168,7 @@ class DiagnosisBox(QWidget):
         super().__init__()
         self.shown: Diagnosis | None = None
         self.leads_on: Callable[[NoticeAction], bool] = lambda action: True
-        """Whether an action has a valid target in this window. No button is shown for an action without a target."""
+        """Returns whether the item that an action opens is available in this window. If it is not, the action gets no button."""
         self.displayed: Diagnosis | None = None
         """The currently displayed problem, which is either ``shown`` or an entry in ``shown.others``."""
         self._position = 0

@@ -13,7 +13,7 @@ HISTORY_MAX: Final = 100
 
 
 class Selection(QObject):
-    """The selected entity, with browser-style *Back* and *Forward*. Both skip entities that no longer exist."""
+    """Tracks the selected entity, with browser-style *Back* and *Forward* navigation that skips entities that no longer exist."""
 
     changed = Signal(object)
     returned = Signal(str)
@@ -32,11 +32,11 @@ class Selection(QObject):
 
     @property
     def link(self) -> Link | None:
-        """The selected link."""
+        """A link to the selected entity."""
         return self._link
 
     def latest(self, *kinds: LinkKind) -> Link | None:
-        """The most recently selected link of any of these kinds."""
+        """Return a link to the most recently selected entity of any of the given kinds."""
         return next((link for link in reversed(self._latest.values()) if link.kind in kinds), None)
 
     def select(self, link: Link | None, page_left: str = "") -> None:
@@ -79,7 +79,7 @@ class Selection(QObject):
 
     @property
     def can_go_forward(self) -> bool:
-        """Whether there is a :meth:`back` to undo."""
+        """Whether :meth:`forward` has a selection to return to."""
         return any(map(self._is_navigable, self._future))
 
     def _set(self, link: Link | None) -> None:

@@ -28,7 +28,7 @@ class RecordsFocus:
     partition: int | None
     record: ListedRecord | None
     sources: tuple[RecordSource, ...]
-    """The sources that can be exported, with the most likely choice first."""
+    """The sets of records that the user can export, with the most likely choice first."""
     key_format: FormatChoice
     value_format: FormatChoice
 
@@ -78,7 +78,7 @@ class Services:
         self.connector_listeners: list[Callable[[], None]] = []
         """Called when :attr:`connectors` changes."""
         self.ledger_tiles: Callable[[str], list[QWidget]] = lambda page: []
-        """Builds the ledger counts for the topic, client or group page."""
+        """Builds the tiles that display the ledger's record counts on the topic, client or group page."""
         self.dismissed_counts: dict[tuple[str, str, str], tuple[float, int]] = {}
         """The ledger warnings that the user has dismissed, such as a warning about lost records. Maps (kind, topic, application or group
         id) to the dismissal time and the record count at that time.

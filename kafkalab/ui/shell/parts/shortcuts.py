@@ -49,7 +49,7 @@ class Shortcuts(QObject):
             new.installEventFilter(self)
 
     def holder(self, keys: QKeySequence, besides: str) -> Action | None:
-        """The other action that already uses this shortcut, if any."""
+        """Return the action that this shortcut would conflict with, if any."""
         text = keys.toString()
         if not text or text not in self._in_use.values():
             return None

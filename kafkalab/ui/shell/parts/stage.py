@@ -38,7 +38,9 @@ Build = Callable[[], QWidget]
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """A fixed sidebar page, or the detail page for one kind of entity."""
+    """A page in the central pane. It is either a fixed page with its own sidebar entry, or a detail page that shows one entity, such as a
+    topic.
+    """
 
     key: str
     title: str
@@ -47,31 +49,31 @@ class Page:
     order: int
     kind: LinkKind = LinkKind.PLACE
     place: str = ""
-    """The key of this page's parent in the sidebar, or an empty string for a top-level page. For a detail page, the sidebar lists the
-    page's entities under that parent.
+    """The key of this page's parent in the sidebar, or an empty string for a top-level page. If this is a detail page, the entities that it
+    can show are listed under that parent.
     """
     thing: Callable[[], Link | None] | None = None
-    """Returns the displayed entity; None for a fixed page."""
+    """Returns the entity that a detail page is showing. None for all other pages."""
     parts: Collection[LinkKind] = ()
-    """Additional link kinds that can be selected without leaving this detail page. Selecting any other kind of entity opens that entity's
+    """The other kinds of entity that can be selected without leaving this detail page. Selecting any other kind opens that entity's own
     page.
     """
     buttons: Sequence[str] = ()
     """The action ids for up to two secondary buttons in the page header."""
     primary: str = ""
     corner: QWidget | None = None
-    """Shown at the end of the tab bar."""
+    """A widget to show at the right end of the tab bar."""
     help_page: str = ""
     remark: Callable[[], str] = str
-    """For a fixed page: short text on the right of its sidebar row, such as a count."""
+    """Short text, such as a count, to show on the right of the page's sidebar row. Not used for detail pages."""
     rows: Callable[[], Sequence[Place]] | None = None
-    """For a top-level page: its child rows in the sidebar, which all open this page."""
+    """The rows to list under this page in the sidebar. Clicking any of them opens this page. Applies only to top-level pages."""
     is_tab: bool = False
     """Whether the page appears in the tab bar of its parent page instead of in the sidebar. If so, ``remark`` is displayed after the tab's
     title.
     """
     is_listed: Callable[[], bool] = lambda: True
-    """For a top-level page: whether the sidebar currently lists it."""
+    """Whether the page currently appears in the sidebar. Applies only to top-level pages."""
 
     @property
     def subject(self) -> Link | None:
@@ -92,11 +94,11 @@ class Tab(QWidget):
         self.is_offered: Callable[[], bool] = lambda: True
         """Whether the tab applies to this kind of cluster. If not, it is omitted from the tab bar."""
         self.facts: Callable[[], QAbstractItemModel] | None = None
-        """Returns the content as a table, for custom-painted tabs."""
+        """Returns the tab's content in tabular form. Used for tabs that draw their own content."""
         self.is_about: LinkKind | None = None
         """The kind of entity whose properties this tab already shows, so that the inspector does not need to repeat them."""
         self.has_own_notice = False
-        """Whether the content displays its own problem notice."""
+        """Whether the tab's content has its own area for reporting problems."""
         self.reserves_diagnosis_room = False
         """Whether to always reserve space for a diagnosis, so that the content is not shifted or covered when a diagnosis appears."""
         self.asks_cluster = False
@@ -160,7 +162,7 @@ class Stage(QWidget):
         self._chosen: dict[str, str] = {}
         self._shown: Tab | None = None
         self._diagnosed: Tab | None = None
-        """The tab that was current when the diagnosis was last positioned."""
+        """The tab that was active when the diagnosis box was last positioned."""
         self.head = PageHead()
         self.diagnosis = DiagnosisBox()
         self.banner = Banner()
@@ -179,7 +181,7 @@ class Stage(QWidget):
         self._diagnosis_room.setFixedHeight(0)
         self._diagnosis_room.installEventFilter(self)
         vbox(self.head, self.tab_row, hairline(), self._diagnosis_room, (scroll, 1), self.banner, on=self, margins=0, spacing=0)
-        # The diagnosis is not in the layout, because it sometimes overlaps the content.
+        # Keep the diagnosis box out of the layout, because it sometimes has to overlap the content.
         self.diagnosis.setParent(self)
         self.diagnosis.installEventFilter(self)
 
@@ -209,8 +211,8 @@ class Stage(QWidget):
 
     @property
     def shows_own_notice(self) -> bool:
-        """Whether the current tab has its own always-visible problem notice. A notice is not always visible if the tab is taller than the
-        page, because the notice could scroll out of view.
+        """Whether the current tab reports problems in its own notice, and that notice is guaranteed to be visible. If the tab is taller
+        than the page, the notice could scroll out of view.
         """
         return self.tab.has_own_notice and self.tab.minimumSizeHint().height() <= self._scroll.height() + self._diagnosis_room.height()
 
@@ -281,8 +283,8 @@ class Stage(QWidget):
         self._place_diagnosis()
 
     def _place_diagnosis(self) -> None:
-        """Position the diagnosis. The content must not shift under the pointer, so a new diagnosis overlaps the top of the content until
-        the pointer leaves the content.
+        """Position the diagnosis box. To avoid moving the content while the mouse is over it, a new diagnosis is overlaid on top of the
+        content until the mouse leaves.
         """
         box, room, tab = self.diagnosis, self._diagnosis_room, self._shown
         height = 0 if box.shown is None else box.fit_width(self.width())

@@ -37,7 +37,7 @@ GROUPS: Final = (
 
 
 class TabLabel(NamedTuple):
-    """A tab's keys and its displayed title."""
+    """The page key and tab key that identify a tab, and its display title."""
 
     page: str
     key: str
@@ -59,7 +59,9 @@ def _entries(tabs: Sequence[TabLabel]) -> list[_Entry]:
 
 
 class TabRow(QWidget):
-    """Shows the tab bar and the current group's tabs. The page's corner widget is also shown if there is room."""
+    """Shows the main tab bar, and the subtabs if the current entry is a tab group. The page's corner widget is also shown if there is
+    room.
+    """
 
     chosen = Signal(str, str)  # emits the page key and the tab key
     clicked = Signal(str, str)
@@ -70,7 +72,7 @@ class TabRow(QWidget):
         """The tabs in display order, including the tabs inside groups."""
         self._shown: tuple[Sequence[TabLabel], tuple[str, str]] | None = None
         self._entries: list[_Entry] = []
-        self._last_used: dict[TabLabel, TabLabel] = {}  # keyed by the first tab of each group
+        self._last_used: dict[TabLabel, TabLabel] = {}  # the last used tab in each tab group, keyed by the group's first tab
         self._corner: QWidget | None = None
         self.bar = self._make_bar("page", tr("Tabs"))
         self.group_bar = self._make_bar("segments", tr("Views in this tab"))
@@ -112,7 +114,7 @@ class TabRow(QWidget):
         self._arrange()
 
     def next_click(self, page: str, key: str) -> tuple[QTabBar, int] | None:
-        """Return the (tab bar, index) of the next click needed to open a tab. Returns None if the tab is not in this row."""
+        """Return where the user has to click next to reach a tab, as (tab bar, index). Returns None if the tab is not in this row."""
         if not any((tab.page, tab.key) == (page, key) for tab in self.tabs):
             return None
         index, index_in_group = self._position_of(page, key)
@@ -142,7 +144,7 @@ class TabRow(QWidget):
         self._arrange()
 
     def _arrange(self) -> None:
-        """In a narrow window, hide the corner widget first, and then move the group's tabs to a second line."""
+        """Fit the row to a narrow window. Hide the corner widget first, and if that is not enough, move the subtabs to a second line."""
         needed = sum(bar.sizeHint().width() for bar in (self.bar, self.group_bar) if not bar.isHidden())
         spare = self.width() - 2 * DOCK_PADDING - needed
         self._row.setDirection(QBoxLayout.Direction.LeftToRight if spare >= 0 else QBoxLayout.Direction.TopToBottom)

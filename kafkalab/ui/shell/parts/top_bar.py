@@ -157,11 +157,11 @@ class TopBar(QWidget):
         self._open.setVisible(self._is_open and is_wide)
 
     def add_replay_bar(self, bar: QWidget) -> None:
-        """Add the bar that replaces the address during a replay. The caller shows and hides it."""
+        """Add the bar that replaces the bootstrap address during a replay. The caller manages its visibility."""
         self._row.insertWidget(self._row.indexOf(self._keys), bar, REPLAY_STRETCH)
 
     def set_replaying(self, is_replaying: bool) -> None:
-        """Make room for the replay bar, or show the address again."""
+        """Hide the bootstrap address to make room for the replay bar, or show it again."""
         if is_replaying != self._is_replaying:
             self._is_replaying = is_replaying
             self.bootstrap.setVisible(not is_replaying)
@@ -181,7 +181,7 @@ class TopBar(QWidget):
         self._row.insertWidget(0, widget)
 
     def add_mark(self, widget: QWidget) -> None:
-        """Add a widget, such as a status indicator, after the address. The caller shows and hides it."""
+        """Add a widget, such as a status indicator, after the bootstrap address. The caller manages its visibility."""
         self._row.insertWidget(self._row.indexOf(self._open), widget)
 
     def set_theme(self, theme: Theme) -> None:

@@ -1,4 +1,4 @@
-"""Rewind and playback actions, recording limits, and the bar shown while viewing the past."""
+"""Rewind and playback actions, recording limits, and the bar that appears while the user is viewing the history."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def speed_action(speed: float) -> str:
 
 
 def add_time_actions(context: WindowContext) -> None:
-    """Register the actions of the View ▸ Time menu."""
+    """Register the actions in the View ▸ Time menu."""
     player, registry = context.player, context.registry
 
     def why_not() -> str:
@@ -104,10 +104,10 @@ def _change_speed(player: Player, step: int) -> None:
 
 
 class PastBar(QWidget):
-    """A bar shown while viewing the past. It also indicates when the current tab cannot rewind.
+    """The bar that appears while the user is viewing the history. It also indicates if the current tab does not support rewinding.
 
-    With a running cluster, the bar is inside the top bar, so that the page does not move when a replay starts. When a recording file is
-    open, the bar is always visible and has a separate row.
+    When a cluster is running, this widget is embedded in the top bar, so that the page does not shift when a replay starts. When a
+    recording file is open, it is always visible in its own row.
     """
 
     def __init__(self, context: WindowContext) -> None:

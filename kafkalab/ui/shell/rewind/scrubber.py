@@ -23,7 +23,7 @@ from kafkalab.ui.theme.tokens import FONT_CAPITALS_PX
 
 MINUTE_MS: Final = 60_000
 LIVE_SPAN_MIN_MS: Final = 2 * MINUTE_MS
-"""The slider's minimum time range while live. With a shorter range, the event markers would move distractingly fast."""
+"""The minimum time range that the slider covers in live mode. With a shorter range, the event markers would move distractingly fast."""
 LABEL_STEPS_S: Final = (1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 21_600)
 LABEL_PITCH_PX: Final = 110
 EDGE_PX, KNOB_PX, MARK_PX, SNAP_PX = 8, 6, 3, 4
@@ -98,7 +98,7 @@ class Scrubber(QWidget):
         return max(self._marks(self._time_at(x - SNAP_PX), self._time_at(x + SNAP_PX), MARK_PX), key=_severity, default=None)
 
     def refresh(self) -> None:
-        """Redraw if something has moved visibly."""
+        """Redraw the slider if anything on it has moved far enough to be noticeable."""
         rows, player = self._history.live.timeline, self._player
         end_ms = self._history.end_ms
         state = end_ms // 2_000, rows[-1].number if rows else -1, player.is_past and round(self.x_of(player.at_ms))

@@ -35,7 +35,7 @@ event. Kafka's error names and most config names are too short to match.
 """
 
 Shapes = Sequence[Sequence[tuple[int, int]]]
-"""Polygons, relative to the centre of a button."""
+"""The polygons that make up an icon, with coordinates relative to the center of the button."""
 _PLAY: Final[Shapes] = (((-4, -6), (6, 0), (-4, 6)),)
 _PAUSE: Final[Shapes] = (((-4, -5), (-1, -5), (-1, 5), (-4, 5)), ((1, -5), (4, -5), (4, 5), (1, 5)))
 _NEXT: Final[Shapes] = (((-5, -5), (3, 0), (-5, 5)), ((3, -5), (5, -5), (5, 5), (3, 5)))
@@ -147,8 +147,8 @@ class TimeStrip(QWidget):
         cluster = self._context.cluster
         self.scrubber.refresh()
         if cluster.timeline:
-            # Show the newest event instead of the most important one in two cases: during a troubleshooting exercise (a mystery), to avoid
-            # revealing the cause, and after the user steps to an event, because the user expects to see that event.
+            # In two cases, show the newest event instead of the most important one. During a mystery lesson, the most important event could
+            # give away the cause. After stepping to an event, the user expects to see that event.
             shows_newest = self._context.hides_diagnoses or self._context.player.is_at_event
             row = cluster.timeline[-1] if shows_newest else most_important_recent(cluster.timeline, cluster.now_ms)
             self._time.set_text(format_clock_second(row.at_ms))

@@ -26,10 +26,10 @@ class FlowPage(Protocol):
         """Show a topic's diagram as soon as the topic exists. An empty name shows the graph of all applications and topics."""
 
     def follow(self, partition: int, offset: int) -> None:
-        """Trace a record of the displayed topic from its producer to its consumers."""
+        """Trace a record in the displayed topic from its producer to its consumers."""
 
     def follow_newest(self) -> bool:
-        """Trace the newest record of the displayed topic. Returns False if the topic has no records yet."""
+        """Trace the newest record in the displayed topic. Returns False if the topic has no records yet."""
 
     def stop_following(self) -> None: ...
 
@@ -37,7 +37,7 @@ class FlowPage(Protocol):
         """Replay the path of the traced record in slow motion. The rest of the view continues to show live data."""
 
     def highlight(self, column: Column) -> None:
-        """Draw a ring around a column of the topic diagram. An empty name removes the ring."""
+        """Highlight a column in the topic diagram by outlining it. An empty name removes the highlight."""
 
     def limit_controls(self, controls: Collection[str] | None) -> None:
         """Show only the named controls in the topic diagram, or all of them if ``controls`` is None.

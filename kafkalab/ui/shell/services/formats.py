@@ -11,8 +11,8 @@ from kafkalab.ui.widgets.format_store import FormatStore
 
 
 def formats_of(context: WindowContext) -> FormatStore:
-    """Return the store of record key and value formats for this window. Each attached (external) cluster has its own formats and schema
-    registry. All clusters that KafkaLab runs share the same settings.
+    """Return the key and value format settings for this window. Each attached (external) cluster has its own formats and schema registry.
+    All clusters that KafkaLab runs share the same settings.
     """
     store = context.findChild(FormatStore)
     if store is None:

@@ -31,7 +31,9 @@ def dismiss(context: WindowContext, count: CountOf) -> None:
 
 
 def undismissed(context: WindowContext, count: CountOf) -> dict[tuple[str, str], int]:
-    """Break down a ledger count by (topic, application or group id), omitting zeros and dismissed values."""
+    """Break down a ledger count, such as lost records, by (topic, application or group id). Counts that are zero or whose warning was
+    dismissed are omitted.
+    """
     cluster, dismissed = context.cluster, context.services.dismissed_counts
 
     def is_dismissed(part: tuple[str, str], value: int) -> bool:

@@ -12,7 +12,7 @@ LEARN: Final = "Learn"
 LESSONS: Final = "lessons"
 MYSTERIES: Final = "mysteries"
 FOLDER: Final = "folder"
-"""The three constants above are the tab keys of the Learn page."""
+"""The three constants above identify the tabs on the Learn page."""
 
 
 def lessons_of(context: WindowContext) -> LessonCourse:

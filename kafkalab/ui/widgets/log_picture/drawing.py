@@ -43,7 +43,7 @@ AXIS_HEIGHT: Final = 48
 MARK_ROWS: Final = 2
 LEGEND_HEIGHT: Final = 28
 BAR_WIDTH_MIN: Final = 3.0
-"""The minimum bar width, so that a few lost records remain visible in a log of millions."""
+"""The minimum width of a bar, so that a few lost records remain visible even in a log with millions of records."""
 BAR_RADIUS: Final = 1.0
 SEGMENT_WIDTH_MIN: Final = 8.0
 TICKS_APART_MIN: Final = 70
@@ -61,7 +61,7 @@ class Placed(NamedTuple):
     read: range  # the offsets that ``cells`` covers
 
     def box(self, first: int, end: int) -> QRectF:
-        """Return the rectangle for an offset range. It is always at least as wide as a thin line."""
+        """Return the rectangle for an offset range. A minimum width ensures that even a tiny range is visible as a thin line."""
         left = self.axis.x_of(first)
         return QRectF(left, self.top, max(BAR_WIDTH_MIN, self.axis.x_of(end) - left - CELL_GAP * self.axis.has_cells), CELL_HEIGHT)
 
@@ -87,8 +87,8 @@ def placed(row: int, lane: LogLane, axis: Axis, top: float, cells: Cells | None)
 
 
 def heights(scene: Scene) -> tuple[int, int, int]:
-    """Return three vertical measurements of the log view: the space above the first row's records, the distance from one row to the next,
-    and the total height of everything other than the rows.
+    """Return the log view's vertical dimensions: the space above the records in the first row, the height of each row including spacing,
+    and the total height not taken up by rows.
     """
     if scene.is_one_partition:
         return AXIS_HEIGHT, CELL_HEIGHT + NOTES_HEIGHT, AXIS_HEIGHT + MARK_ROWS * LINE_HEIGHT + LEGEND_HEIGHT
@@ -225,8 +225,8 @@ class Drawing:
                 draw_box(self._painter, placement.box(span.first, span.end), self._cell_style(placement.lane, span.kind), BAR_RADIUS)
 
     def _draw_holes(self, placement: Placed) -> None:
-        """Show where records have been removed from the log. If the zoom level allows it, draw each gap individually. Otherwise, reduce
-        each segment's height by the fraction of its offsets that were removed.
+        """Show where records have been removed from the log. When zoomed in far enough, draw each gap individually. Otherwise, reduce each
+        segment's height by the percentage of its records that were removed.
         """
         lane, axis = placement.lane, placement.axis
         exact_from = max(axis.first, lane.holes_from) if axis.step >= 1 else axis.end
@@ -308,8 +308,8 @@ class Drawing:
             self.labels.append(OffsetsLabel(rect, placement.lane.partition, range(span.first, span.end), tip))
 
     def _draw_marks(self, marks: Sequence[OffsetMark], lanes: Sequence[Placed], middle: float, room: LabelRows) -> None:
-        """Draw offset markers, such as the high watermark, as vertical lines through the log rows. The first line of marker labels is
-        centered at ``middle``.
+        """Draw offset markers, such as the high watermark, as vertical lines across the rows. ``middle`` is the vertical center of the
+        first line of labels.
         """
         axis, partition = lanes[0].axis, lanes[0].lane.partition
         for mark in marks:
@@ -333,7 +333,7 @@ class Drawing:
                 self.labels.append(OffsetsLabel(rect, partition, range(mark.offset, mark.offset + 1), mark.words))
 
     def _draw_line(self, mark: OffsetMark, lanes: Sequence[Placed], x: float, words_y: float) -> None:
-        """Draw the vertical line for an offset marker. The line skips over notes and over replicas whose logs diverged before this
+        """Draw the vertical line for an offset marker. Leave a gap where it would cross a note, or a replica whose log diverged before this
         offset.
         """
         ink, last = colour(self._theme.tone(mark.tone)), lanes[-1].top + CELL_HEIGHT
@@ -368,7 +368,8 @@ class Drawing:
         """Draw a legend for the record states that are visible. If space is limited, list only the unusual states."""
         entries: list[tuple[Look | None, str]] = [(None, self._segment_words)] if self._segment_words else []
         if RecordKind.COMMITTED in self._legend:
-            # Omit UNREAD from the legend. A share group's UNREAD records look the same as the COMMITTED records of the replicas above.
+            # Omit UNREAD from the legend. A share group's UNREAD records are drawn in the same style as the COMMITTED records in the
+            # replica rows.
             self._legend.pop(RecordKind.UNREAD, None)
         if RecordKind.PENDING in self._legend:
             # Omit UNREAD from the legend. UNREAD and PENDING records look the same, and the PENDING label applies to both.
@@ -395,7 +396,9 @@ def _has_room_for(label: str, cell_width: float) -> bool:
 
 
 def _value_below(heading: str, cell: RecordCell | None, width: float) -> str:
-    """Return the value of a keyed record. Returns an empty string if the record's cell is too narrow for the heading or the value."""
+    """Return the record value to display below the key. Returns an empty string if the record has no key, or if the cell is too narrow for
+    either line of text.
+    """
     if cell is None or cell.is_marker or cell.key is None or cell.value is None or width <= CELL_HEIGHT:
         return ""
     font, value = mono_font(10), text_of(cell.value)

@@ -15,7 +15,7 @@ from kafkalab.ui.widgets.painting import colour, pen, rounded
 TINT: Final = 0.13
 PALE: Final = 0.3
 ROUNDED_FROM: Final = 10
-"""The minimum box width for rounded corners and an outline. Narrower boxes are drawn as a solid line."""
+"""Boxes that are at least this wide get rounded corners and an outline. Narrower boxes are drawn as a solid line."""
 
 
 class Look(NamedTuple):

@@ -27,8 +27,8 @@ TEETH_APART: Final = 3
 
 
 class Overview(QWidget):
-    """A strip that shows the whole log for the log view's current row. Clicking or dragging in the strip scrolls the log view. The
-    navigation keys do the same.
+    """A strip that shows the entire log for the row that is selected in the log view. The user can scroll the log view by clicking or
+    dragging in the strip, or with the navigation keys.
     """
 
     def __init__(self, picture: LogPicture) -> None:
@@ -68,7 +68,8 @@ class Overview(QWidget):
                 if left:
                     painter.fillRect(QRectF(left, 1, 1, HEIGHT - 2), colour(theme.off))
                 if room.width() > HEIGHT:
-                    # Omit the active segment's size, which lags behind the log size shown on the same page.
+                    # Do not show the active segment's size. It is updated later than the log size on the same page, so the two would appear
+                    # inconsistent.
                     choices = (tr("active segment") if segment.is_active else segment_words(segment), format_offset(segment.base_offset))
                     draw_text(
                         painter,

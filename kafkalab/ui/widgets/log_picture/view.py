@@ -1,4 +1,6 @@
-"""The log view, which draws each log as a live row of records. The user can zoom and scroll with the mouse or the keyboard."""
+"""The log view, which draws each log as a row of records and updates in real time. The user can zoom and scroll with the mouse or the
+keyboard.
+"""
 
 from __future__ import annotations
 
@@ -39,8 +41,8 @@ WHEEL_DOUBLES_AT: Final = 180
 """The wheel rotation that doubles the zoom, in Qt's wheel units (120 per notch)."""
 GLIDE_MS: Final = 160
 _PARTS: Final = (Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.RATES, Part.FAULTS, Part.LEDGER)
-"""The model parts whose changes always update the log view. Replica offset changes are handled separately, because they matter only for the
-displayed partitions.
+"""A change to any of these parts of the model always refreshes the log view. Replica offset changes are handled separately, because they
+matter only for the displayed partitions.
 """
 _Key = Qt.Key
 
@@ -67,7 +69,7 @@ class LogPicture(PaintedView):
         self._drawn: object = None
         self._labels: list[OffsetsLabel] = []
         self._row = 0  # index of the row with keyboard focus
-        self._grip: tuple[float, int] | None = None  # the drag's starting position and the distance dragged, in offsets
+        self._grip: tuple[float, int] | None = None  # where the drag started, and how many offsets it has scrolled so far
         self._is_dragging = False
         self._clicked: Spot | None = None
         self._glide = QVariantAnimation(self, duration=GLIDE_MS, easingCurve=QEasingCurve(QEasingCurve.Type.OutCubic))
@@ -112,7 +114,7 @@ class LogPicture(PaintedView):
         self._place()
 
     def set_cells(self, cells: Mapping[tuple[TopicPartition, int], Cells]) -> None:
-        """Set the loaded records whose keys are shown in the cells."""
+        """Store the records that have been loaded, so that their keys can be shown in the cells."""
         self.cells = cells
         self._place()
 
@@ -135,14 +137,14 @@ class LogPicture(PaintedView):
             lanes.append(placed(first + number, lane, axis, above + number * lane_height, self.cells.get((lane.partition, lane.node_id))))
         before, self.lanes = self.lanes, lanes
         self._start_animation(before)
-        # Skip unnecessary redraws. Rates are sampled several times a second, even in an idle cluster.
+        # Redraw only if something changed. Rate sampling triggers an update several times a second, even when the cluster is idle.
         if (drawn := (lanes, self.scene.marks, self.scene.epochs, self.chosen, self._row)) != self._drawn:
             self._drawn = drawn
             self.invalidate()
         self.redrawn.emit()
 
     def _start_animation(self, before: list[Placed]) -> None:
-        """Animate the shift when new records push the visible records aside, so that the movement is easy to follow."""
+        """Scroll smoothly when new records are appended, so that the movement is easy to follow."""
         if not (before and self.lanes and self.scene.is_one_partition):
             return
         old, new = before[0], self.lanes[0]
@@ -264,8 +266,8 @@ class LogPicture(PaintedView):
         )
 
     def draw_overlay(self, painter: QPainter) -> None:
-        """Draw the selection rings. If a newer record with the same key supersedes the selected record, also draw a line between
-        the two.
+        """Outline the selected items. If a newer record with the same key supersedes the selected record, also draw a line between the
+        two.
         """
         for placement in self.lanes:
             is_focused = self.hasFocus() and placement is self.current and self.chosen is None
@@ -355,7 +357,7 @@ class LogPicture(PaintedView):
             self.move_by(wanted - moved)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Handle a click. Clicking a record selects it, and clicking a label navigates to that label's offsets."""
+        """Handle a click. Clicking a record selects it, and clicking a label jumps to the offsets that it refers to."""
         is_click, self._grip, self._is_dragging = self._grip is not None and not self._is_dragging, None, False
         if is_click and self._clicked is not None:
             self.choose(self._clicked)

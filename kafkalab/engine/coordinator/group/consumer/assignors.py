@@ -21,8 +21,8 @@ from kafkalab.engine.common.config import ASSIGNOR_NAMES, BrokerConfig
 from kafkalab.engine.coordinator.group.consumer.partitions import Target
 
 ROUNDS_MAX: Final = 16
-"""The maximum number of balancing rounds in the ``uniform`` assignor when topics have different subscribers. More than one round is needed
-only if subscriptions partially overlap. Each round then roughly halves the imbalance.
+"""The maximum number of balancing rounds that the ``uniform`` assignor runs when members have different subscriptions. One round is enough
+unless the subscriptions partially overlap, in which case each round roughly halves the imbalance.
 """
 
 
@@ -66,8 +66,8 @@ def assign_range(members: Mapping[str, Subscriber], partition_counts: Mapping[uu
 def assign_uniform(members: Mapping[str, Subscriber], partition_counts: Mapping[uuid.UUID, int]) -> dict[str, Target]:
     """Balance the number of partitions across members.
 
-    Topics with the same subscribers form a pool, whose partitions are distributed together. If all members have the same subscription,
-    there is a single pool and the result is optimally balanced.
+    Topics that have the same subscribers are grouped into a pool, and each pool's partitions are assigned together. If all members have the
+    same subscription, there is a single pool and the result is optimally balanced.
     """
     subscribers: dict[uuid.UUID, list[str]] = defaultdict(list)
     for member_id, member in members.items():
@@ -94,7 +94,7 @@ def assign_uniform(members: Mapping[str, Subscriber], partition_counts: Mapping[
 
 
 class _Pool:
-    """The partitions of topics that have the same subscribers."""
+    """A pool of partitions from topics that all have the same subscribers."""
 
     def __init__(
         self,
@@ -103,7 +103,8 @@ class _Pool:
         members: Mapping[str, Subscriber],
         partition_counts: Mapping[uuid.UUID, int],
     ) -> None:
-        # Identify each partition by a single integer, numbered across all topics. Hashing topic ids would otherwise dominate the run time.
+        # Number the partitions consecutively across all topics, and work with those integers. Otherwise, most of the time would be spent
+        # hashing topic ids.
         ranges = []
         self._size = 0
         for topic_id in topic_ids:
@@ -161,8 +162,8 @@ class _Pool:
 
 
 def _level(loads: Sequence[int], amount: int) -> int:
-    """Return the partition count of the least loaded member after distributing ``amount`` more partitions. Each partition goes to the least
-    loaded member.
+    """Return the minimum number of partitions per member after ``amount`` more partitions are assigned, assuming that each one goes to the
+    member that has the fewest.
 
     :param loads: the members' current partition counts, in ascending order.
     """

@@ -1,8 +1,8 @@
 """Serves consumer group members that use the classic protocol.
 
-The coordinator assigns partitions to these members as well. A JoinGroup request acts as a heartbeat that can change the member's state: it
-carries the subscription and the owned partitions, and its response returns the member epoch as the generation. The SyncGroup response
-contains the assignment. A Heartbeat response tells the member to rejoin when it must revoke partitions or can receive new partitions.
+The coordinator also computes the assignments for these members. JoinGroup takes the place of a heartbeat that changes the member's state.
+The request carries the subscription and the owned partitions, and the response returns the member epoch as the generation id. The SyncGroup
+response contains the assignment. A Heartbeat response tells the member to rejoin when it must revoke partitions or can receive new ones.
 """
 
 from __future__ import annotations
@@ -165,8 +165,9 @@ class ClassicMembers:
             member.epoch < group.assignment_epoch
             or member.state is MemberState.UNREVOKED_PARTITIONS
             or (member.state is MemberState.UNRELEASED_PARTITIONS and not _has_unreleased_partitions(group, member))
-            # In a group with only classic members, a new assignment is computed only on JoinGroup, so make this member rejoin. Apache Kafka
-            # omits this step, so in Kafka the partitions of the last consumer protocol member stay unassigned after it leaves the group.
+            # If all members use the classic protocol, only a JoinGroup request triggers a new assignment, so tell this member to rejoin.
+            # Apache Kafka does not do this. There, when the last member that uses the consumer protocol leaves, its partitions stay
+            # unassigned.
             or (group.epoch > group.assignment_epoch and all(other.classic is not None for other in group.members.values()))
         ):
             self._await_rejoin(group, member)

@@ -136,8 +136,8 @@ class ConsumerGroup(EpochGroup[ConsumerMember]):
         for topic_id, partitions in owned.items():
             epochs = self._owner_epochs.get(topic_id, {})
             for partition in partitions:
-                # Release the partition only if the epoch matches. In a compacted log, the record for a partition's new owner can come
-                # before the record for its previous owner.
+                # Clear the partition's owner only if the epoch matches. After log compaction, the new owner's record may be replayed before
+                # the previous owner's record.
                 if epochs.get(partition) == epoch:
                     del epochs[partition]
             if not epochs:
@@ -185,7 +185,7 @@ class ConsumerGroup(EpochGroup[ConsumerMember]):
         return member.topic_names | self.resolved_topics(member.topic_regex) if member.topic_regex else member.topic_names
 
     def target_of(self, member_id: str) -> Target:
-        """The member's part of the target assignment."""
+        """Return the member's target assignment."""
         return self.targets.get(member_id, NO_TARGET)
 
     def is_owned(self, topic_id: uuid.UUID, partition: int) -> bool:

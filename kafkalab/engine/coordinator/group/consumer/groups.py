@@ -231,8 +231,8 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
         group, instance_id = change.group, request.instance_id
         member = group.member(request.member_id) if instance_id is None else group.static_member_or_raise(instance_id, request.member_id)
         if instance_id is not None and request.member_epoch == STATIC_LEFT:
-            # The static member keeps its partitions, because it can rejoin with a new member id until its session expires. It rejoins with
-            # epoch 0, so reset the partitions' assignment epochs to 0.
+            # A static member keeps its partitions when it leaves, because it may rejoin with a new member id before its session expires. It
+            # will rejoin with epoch 0, so reset each partition's assignment epoch to 0.
             assigned = {topic_id: dict.fromkeys(partitions, 0) for topic_id, partitions in member.assigned.items()}
             left = replace(member, epoch=STATIC_LEFT, assigned=assigned, revoking=NOTHING_OWNED)
             change.put(ConsumerGroupCurrentMemberAssignmentKey(group.group_id, member.member_id), left.assignment_record())
@@ -281,7 +281,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
 
 
 def _is_subset_of_assignment(reported: Reported, member: ConsumerMember) -> bool:
-    """Whether the partitions that the member reports owning are a subset of its assignment."""
+    """Whether every partition that the member claims to own is assigned to it."""
     return reported is not None and all(
         partition in member.assigned.get(topic_id, ()) for topic_id, owned in reported.items() for partition in owned
     )

@@ -1,7 +1,7 @@
 """Online migration between classic groups and consumer groups (KIP-848).
 
-A classic group of consumers is upgraded when the first consumer protocol member joins, and downgraded when the last consumer protocol
-member leaves. An upgraded group continues to serve its classic members (see
+A classic consumer group is upgraded as soon as a member joins with the consumer protocol, and is downgraded when the last such member
+leaves. Members that use the classic protocol can stay in an upgraded group (see
 :mod:`~kafkalab.engine.coordinator.group.consumer.classic_members`).
 """
 
@@ -176,7 +176,7 @@ def downgrade(change: Change[ConsumerGroup], image: MetadataImage, *, now_ms: in
 
 
 def subscription_of(member: ConsumerMember) -> Subscription | None:
-    """Decode a classic member's subscription from the metadata of its preferred assignor."""
+    """Decode a classic member's subscription from the metadata that the member sent for its preferred assignor."""
     assert member.classic is not None, "the member uses the classic protocol"
     return decode_subscription(member.classic.supported_protocols[0].metadata)
 

@@ -2,9 +2,9 @@
 
 These rules ensure that no partition has two owners:
 
-* A member that must revoke partitions stays in its epoch until its heartbeats no longer list those partitions as owned. * It then moves to
-the target assignment's epoch and receives each new partition that has no other owner. * It can consume those partitions while it waits for
-other members to release the remaining partitions.
+* A member that must revoke partitions stays in its epoch until its heartbeats no longer list those partitions as owned.
+* It then moves to the target assignment's epoch and receives each new partition that has no other owner.
+* It can consume those partitions while it waits for other members to release the remaining partitions.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from kafkalab.engine.coordinator.group.consumer.partitions import NOTHING_OWNED,
 from kafkalab.engine.coordinator.group.epochs.states import MemberState
 
 Reported = Mapping[uuid.UUID, Collection[int]] | None
-"""The partitions that a member reports owning; None if the heartbeat omits them."""
+"""The partitions that a member claims to own, or None if its heartbeat does not list them."""
 
 
 def reconcile(
@@ -34,8 +34,8 @@ def reconcile(
 ) -> ConsumerMember:
     """Return the member's state after one reconciliation step, or the unchanged member if no progress is possible yet.
 
-    :param subscribed: the member's currently subscribed topics. Partitions of other topics are revoked without waiting for the next target
-        assignment.
+    :param subscribed: the topics that the member currently subscribes to. Partitions in any other topic are revoked without waiting for the
+        next target assignment.
     :param is_owned: returns whether any member still owns a partition.
     :raises ApiError: FENCED_MEMBER_EPOCH if the member is in an unknown state written by a newer Kafka version.
     """
@@ -66,7 +66,7 @@ def _still_owns(partitions: Owned, reported: Reported) -> bool:
 
 
 def _drop_unsubscribed(member: ConsumerMember, subscribed: Collection[uuid.UUID], reported: Reported) -> ConsumerMember:
-    """Revoke the partitions of topics that the member no longer subscribes to."""
+    """Revoke the member's partitions in topics that it no longer subscribes to."""
     dropped = {topic_id: partitions for topic_id, partitions in member.assigned.items() if topic_id not in subscribed}
     if not dropped:
         return member

@@ -108,10 +108,11 @@ class RegexRefresh:
         self._on_resolved = on_resolved
 
     def refresh_if_due(self, group: ConsumerGroup, sees_topic: Callable[[str], bool] | None) -> None:
-        """Start matching the group's regular expressions again if there are new expressions or topics, or if the previous matches are too
-        old.
+        """Start resolving the group's regular expressions again if an expression or a topic has been added, or if the previous results are
+        too old.
 
-        As in Kafka, the topic permissions of the member that triggers the refresh apply to the whole group.
+        As in Kafka, the matching topics are filtered using the permissions of the member that triggered the refresh, and the result applies
+        to the whole group.
         """
         timer = ("regex", group.group_id)
         if not group.regexes or self._timers.is_scheduled(timer):

@@ -1,4 +1,4 @@
-"""Collects the records of a group change so that they can be appended or undone together."""
+"""Collects the records that make up a change to a group, so that they can be appended or undone together."""
 
 from __future__ import annotations
 
@@ -26,9 +26,7 @@ class Change(Generic[GroupT]):
         self.on_appended: Final[list[Callable[[], object]]] = []
         """Callbacks that run only if the records are appended."""
         self.is_in_log = False
-        """Whether the records reached the log during the append. If so, the change must not be undone, even if the append reported an
-        error.
-        """
+        """Whether the records were written to the log. If so, the change must not be undone, even if the append reported an error."""
         self._previous: list[CoordinatorRecord] = []
 
     def put(self, key: RecordKey, value: RecordValue | None) -> None:

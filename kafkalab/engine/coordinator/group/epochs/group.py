@@ -27,7 +27,7 @@ class EpochGroup(ABC, Generic[MemberT]):
     metadata_key: ClassVar[type[GroupRecordKey]]
     """The key type of the group's metadata record. A tombstone for this key deletes the group."""
     member_keys: ClassVar[tuple[type[GroupMemberRecordKey], ...]]
-    """The key types of a member's records, in deletion order: current assignment, target assignment, metadata."""
+    """The key types for a member's records, in the order in which they must be deleted: current assignment, target assignment, metadata."""
 
     def __init__(self, group_id: str) -> None:
         self.group_id: Final = group_id
@@ -123,11 +123,11 @@ class EpochGroup(ABC, Generic[MemberT]):
 
     @abstractmethod
     def owned_since(self, member: MemberT, partition: PartitionOffset) -> int | None:
-        """The member epoch in which a partition was assigned; None if the member does not own it."""
+        """Return the epoch in which a partition was assigned to the member, or None if the member does not own the partition."""
 
     @property
     def offsets_age_from_ms(self) -> int:
-        """Return -1: each offset's retention period starts at its commit time."""
+        """Always -1, which means that retention is measured from each offset's commit time."""
         return -1
 
     def validate_offset_commit(self, commit: OffsetCommit) -> None:
@@ -136,7 +136,7 @@ class EpochGroup(ABC, Generic[MemberT]):
         :raises ApiError: if the commit is not allowed.
         """
         if commit.generation < 0 and not self.members:
-            # A commit by the admin client, or by a consumer with manual assignment.
+            # The commit comes from an admin client, or from a consumer that uses manual partition assignment.
             return
         if commit.is_transactional and commit.generation == -1 and not commit.member_id and commit.group_instance_id is None:
             # Transactional producers may omit the member id.
@@ -171,7 +171,7 @@ class EpochGroup(ABC, Generic[MemberT]):
             raise ApiError(Errors.ILLEGAL_GENERATION if member.is_classic else Errors.STALE_MEMBER_EPOCH)
 
     def validate_offset_delete(self) -> None:
-        """Accept an offset deletion in any group state. Offsets of subscribed topics are protected by a separate check."""
+        """Allow offsets to be deleted in any group state. A separate check prevents deleting the offsets for subscribed topics."""
 
 
 GroupT = TypeVar("GroupT", bound=EpochGroup[Any])

@@ -64,7 +64,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         self.by_id: Final = groups
         self._classic = classic
         self.is_other_type: Callable[[str], bool] = lambda group_id: False
-        """Returns whether a group id belongs to an epoch-based group of a different type."""
+        """Returns whether a group id is already in use by another type of epoch-based group (consumer, share or streams)."""
         self._topics = topics
         self.telemetry: Final = telemetry
         self._config = config
@@ -102,8 +102,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
             del self.by_id[group_id]
 
     def _apply_late_tombstone(self, group_id: str, key: RecordKey) -> None:
-        """Apply a group tombstone that was committed after its delete request timed out. The timeout restores the group in memory, so the
-        group has to be removed again.
+        """Apply a group tombstone that was committed after the delete request had timed out. The group was restored in memory when the
+        request timed out, so it has to be removed again.
         """
         group = self.by_id.get(group_id)
         if group is not None and group.is_empty and key not in self._context.writes.pending_keys():
@@ -272,7 +272,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
     def _check_epoch(self, member: MemberT, epoch: int, *, owns_only_assigned: bool) -> None:
         """Reject a request with the wrong member epoch.
 
-        :raises ApiError: FENCED_MEMBER_EPOCH; the member then drops its partitions and rejoins.
+        :raises ApiError: FENCED_MEMBER_EPOCH, which makes the member give up its partitions and rejoin.
         """
         # Also accept the previous epoch, because the response that carried the new epoch may have been lost.
         if epoch in (0, member.epoch) or (epoch == member.previous_epoch and epoch < member.epoch and owns_only_assigned):
@@ -285,7 +285,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         )
 
     def _may_assign(self, group: GroupT) -> bool:
-        """Whether the minimum interval between target assignment computations has elapsed."""
+        """Whether enough time has passed since the last target assignment to compute a new one."""
         # The age of the assignment can be negative if the previous coordinator's clock was ahead of this broker's clock.
         age_ms = self._clock.wall_ms() - group.assignment_timestamp
         return not 0 <= age_ms < self._setting(group.group_id, self.assignment_interval)
@@ -315,7 +315,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         self.expire_later("member", group, member, timeout_ms, cause)
 
     def _watch_revocation(self, group: GroupT, member: MemberT) -> None:
-        """Start or cancel the member's timeout for revoking partitions."""
+        """Start or cancel the timer that limits how long the member may take to revoke its partitions."""
         if member.state is not MemberState.UNREVOKED_PARTITIONS:
             self.cancel_expiry("revocation", group, member.member_id)
             return
@@ -324,8 +324,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         self.expire_later("revocation", group, member, timeout_ms, cause, epoch=member.epoch)
 
     def expire(self, group_id: str, member_id: str, answer: Callable[[Errors], None]) -> None:
-        """Expire a member's session for fault injection. A LeaveGroup request cannot be used for this, because that API does not support
-        streams groups or share groups.
+        """Force a member's session to expire. Fault injection uses this because LeaveGroup does not support streams groups or share
+        groups.
         """
         change = Change(self.existing(group_id))
         member = change.group.member(member_id)

@@ -9,8 +9,8 @@ from kafkalab.engine.metadata.image import CONFIG_GROUP, MetadataImage
 
 
 class GroupSetting(Enum):
-    """A broker config that groups can override. Each enum value holds the group config name and the broker config name, optionally followed
-    by the names of the broker configs that set the minimum and maximum.
+    """A broker config that a group can override. Each enum value holds the group-level and broker-level config names. It may also name the
+    broker configs that set the minimum and maximum.
     """
 
     SESSION_TIMEOUT = (

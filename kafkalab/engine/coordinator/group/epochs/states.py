@@ -32,7 +32,7 @@ VALID_PREVIOUS: Final[Mapping[ConsumerGroupState, frozenset[ConsumerGroupState]]
         ConsumerGroupState.DEAD: frozenset({ConsumerGroupState.EMPTY}),
     }
 )
-"""The valid previous states of each state. The UI draws its state diagram from this table."""
+"""Maps each state to the states that can transition to it. The UI draws its state diagram from this table."""
 
 
 class MemberState(IntEnum):

@@ -62,7 +62,7 @@ class EpochGroupTelemetry(ABC, Generic[GroupT, MemberT]):
         self._emit(group, before, group.state, cause)
 
     def stepped(self, change: Change[GroupT], cause: str, silent_ms: int, *, is_late: bool) -> None:
-        """Report a rebalance step for the members that a group change affects."""
+        """Report the rebalance progress of each member affected by a change to the group."""
         group = change.group
         if self._groups.get(group.group_id) is not group:
             return

@@ -14,7 +14,7 @@ class GroupTopics:
     def __init__(self) -> None:
         self.image = MetadataImage()
         self.last_created_offset = -1
-        """The metadata offset of the last image that added topics. Regular expressions resolved before this offset are stale."""
+        """The metadata offset at which new topics were last seen. Regular expressions that were resolved before this offset are stale."""
         self._hashes: dict[str, int] = {}
 
     def update(self, delta: MetadataDelta, image: MetadataImage) -> frozenset[str]:

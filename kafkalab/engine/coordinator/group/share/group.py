@@ -66,15 +66,15 @@ class ShareGroup(EpochGroup[ShareMember]):
         super().__init__(group_id)
         self.targets: dict[str, Target] = {}
         self.initializing: Target = {}
-        """Partitions whose share state initialization has started but is not confirmed. The share coordinator may already have state for
-        them.
+        """Partitions whose share state is still being initialized. The share coordinator has not confirmed them yet, but may already have
+        stored their state.
         """
         self.initialized: Target = {}
         """Partitions whose share state is initialized. Only these partitions can be assigned to members."""
         self.deleting: frozenset[uuid.UUID] = frozenset()
         self.awaits: Literal["initialization", "administration"] | None = None
-        """The kind of share coordinator call that the group is waiting for, if any. A group makes only one such call at a time, so that its
-        requests are not reordered.
+        """The type of request that the group has in flight to the share coordinator, if any. A group sends one request at a time, so that
+        its requests cannot be reordered.
         """
 
     def replay(self, key: RecordKey, value: RecordValue | None) -> RecordValue | None:

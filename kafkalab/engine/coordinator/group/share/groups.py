@@ -248,8 +248,8 @@ class ShareGroups(EpochGroups[ShareGroup, ShareMember]):
     def _put_states(
         self, change: Change[ShareGroup], initializing: Iterable[Place], initialized: Iterable[Place], deleting: Iterable[uuid.UUID]
     ) -> None:
-        """Record which share partitions are initializing or initialized, and which topics have a pending state deletion. Topics that no
-        longer exist are omitted, because the share coordinator cleans up their state automatically.
+        """Record which share partitions are initializing or initialized, and which topics are having their share state deleted. Topics that
+        no longer exist are omitted, because the share coordinator cleans up their state automatically.
         """
         name_of = self._topics.image.topic_name
 

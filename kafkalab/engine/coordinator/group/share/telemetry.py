@@ -1,4 +1,4 @@
-"""Share group member telemetry for the UI."""
+"""Reports the state of share group members to the UI."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """The sticky task assignor for streams groups.
 
-The number of active tasks differs by at most one between members. Within that constraint, a task stays with its previous owner. If a task
-has to move, the assignor prefers a member that already has the task's state, either in a standby task or on disk.
+Active tasks are balanced so that the members' task counts differ by at most one. Where the balance allows, a task stays with its previous
+owner. If a task has to move, the assignor prefers a member that already has the task's state, either in a standby task or on disk.
 
 A process is never assigned two copies of the same task, because its threads share one state directory.
 """
@@ -32,8 +32,8 @@ class TaskCandidate(NamedTuple):
     previous: TaskRoles
     """The member's tasks in the previous target assignment."""
     on_disk: Collection[Task] = ()
-    """The tasks whose state the member has on disk, based on the task offsets it has reported. The assignor uses this to let a restarted
-    instance reuse its local state stores.
+    """The tasks for which the member has state on disk, according to the task offsets that it reported. The assignor uses this so that a
+    restarted instance can reuse its local state stores.
     """
 
 

@@ -31,8 +31,8 @@ def task_lists(roles: TaskRoles) -> Any:
 
 
 def partitions_of(group: StreamsGroup, tasks: Iterable[Task], image: MetadataImage) -> list[tuple[str, list[int]]]:
-    """Return the input partitions of the given tasks, grouped by topic. A subtopology has one task per partition of its largest input
-    topic.
+    """Return the input partitions for the given tasks, grouped by topic. A subtopology has as many tasks as its largest input topic has
+    partitions.
     """
     return [
         (name, [partition for partition in numbers if partition in topic.partitions])

@@ -50,8 +50,8 @@ if TYPE_CHECKING:
     )
 
 TAGS_STATUS_FROM: Final = 1
-"""The first heartbeat version that supports the status code for missing client tags. The code is not sent to older clients, because they
-fail on unknown status codes.
+"""The first heartbeat version that can report missing client tags. Older clients are not sent this status, because they fail on status
+codes that they do not recognize.
 """
 UNCHANGED: Final[StreamsGroupHeartbeatResponse.Body] = {
     "active_tasks": None,
@@ -143,7 +143,8 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         self.await_heartbeat(group, after)
 
         body = self._response(group, after, request, caller.version, delay)
-        # Also resend the assignment if the member reports different tasks, because it may have missed an earlier response.
+        # Also resend the assignment if the tasks that the member reports do not match it, because the member may have missed an earlier
+        # response.
         if is_joining or after.assigned != before.assigned or reported not in (None, after.assigned):
             body |= task_lists(after.assigned)
         if group.problem is not None:
@@ -229,7 +230,9 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
     # --- epochs and assignments ------------------------------------------------------------------
 
     def _update_epoch(self, change: Change[StreamsGroup], *, needs_assignment: bool) -> ConfiguredTopology:
-        """Check the topology against the topic metadata, and increment the group epoch if any assignment input has changed."""
+        """Check the topology against the topic metadata, and increment the group epoch if anything that affects the assignment has
+        changed.
+        """
         group, image = change.group, self._topics.image
         if group.topology is None:
             raise ApiError(Errors.FENCED_MEMBER_EPOCH, "The group has no topology. The member must abandon all its tasks and rejoin.")
@@ -301,8 +304,8 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         if request.shutdown_application:
             group.shutdown_requester = group.shutdown_requester or member.member_id
         if request.member_epoch == STATIC_LEFT:
-            # The static member keeps its tasks, because it can rejoin with a new member id until its session expires. The member rejoins
-            # with epoch 0, so reset the tasks' assignment epochs to 0.
+            # A static member keeps its tasks when it leaves, because it may rejoin with a new member id before its session expires. It will
+            # rejoin with epoch 0, so reset each task's assignment epoch to 0.
             left = replace(member, epoch=STATIC_LEFT, revoking=NO_TASKS, active_since=dict.fromkeys(member.assigned.active, 0))
             change.put(StreamsGroupCurrentMemberAssignmentKey(group.group_id, member.member_id), left.assignment_record())
         else:

@@ -87,7 +87,8 @@ class StreamsMember(EpochMember):
         kept = _each_role(frozenset.intersection, self.assigned, target)
         lost = _each_role(frozenset.difference, self.assigned, target)
         if may_run(lost):
-            # If the member has just completed another revocation, increment its epoch to distinguish the two revocations.
+            # If the member has just finished revoking tasks and now has to revoke more, increment its epoch so that the two revocations can
+            # be told apart.
             epoch = self.epoch + (self.state is MemberState.UNREVOKED_PARTITIONS)
             return self._with_state(MemberState.UNREVOKED_PARTITIONS, epoch, kept, lost)
         free = (

@@ -24,4 +24,4 @@ _LIVING: Final = frozenset(StreamsGroupState) - {StreamsGroupState.DEAD}
 VALID_PREVIOUS: Final[Mapping[StreamsGroupState, frozenset[StreamsGroupState]]] = MappingProxyType(
     {state: _LIVING - {state} if state in _LIVING else frozenset({StreamsGroupState.EMPTY}) for state in StreamsGroupState}
 )
-"""The valid previous states of each state. The UI draws its state diagram from this table."""
+"""Maps each state to the states that can transition to it. The UI draws its state diagram from this table."""

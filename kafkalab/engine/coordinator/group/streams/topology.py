@@ -1,4 +1,4 @@
-"""Derives a topology's task counts and required internal topics from the cluster's topics."""
+"""Uses the cluster's topic metadata to determine how many tasks a topology has and which internal topics it needs."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class ConfiguredTopology(NamedTuple):
     """The result of :func:`configure`. If source topics are missing or incorrectly partitioned, only ``problem`` is set."""
 
     subtopologies: Mapping[str, Subtopology]
-    """The subtopologies, keyed and sorted by id, with the partition counts of their internal topics resolved."""
+    """The subtopologies, keyed and sorted by id. The partition counts for their internal topics have been filled in."""
     task_counts: Mapping[str, int]
     """The task counts, keyed by subtopology id."""
     missing_topics: tuple[InternalTopic, ...]
@@ -186,8 +186,8 @@ def _configure(parts: Sequence[Subtopology], existing: Callable[[str], int | Non
 def _repartition_counts(parts: Sequence[Subtopology], fixed: Mapping[str, int], existing: Callable[[str], int | None]) -> dict[str, int]:
     """Compute the partition count of each repartition topic.
 
-    The topology may specify the count explicitly. Otherwise the count comes from the subtopology that writes to the repartition topic, and
-    equals the partition count of that subtopology's largest input topic.
+    The topology may specify the partition count explicitly. Otherwise, a repartition topic gets as many partitions as the largest input
+    topic of the subtopology that writes to it.
     """
     counts = dict(fixed)
     waiting = [part for part in parts if part.repartition_sink_topics]

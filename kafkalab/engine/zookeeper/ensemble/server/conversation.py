@@ -22,13 +22,15 @@ from kafkalab.engine.zookeeper.ensemble.wire import OpCode, WatchEvent, ZkCode, 
 WRITES_IN_FLIGHT_MAX: Final = 1_000
 WRITE_BYTES_IN_FLIGHT_MAX: Final = 4 << 20
 BACKLOG_BYTES_MAX: Final = 262_144
-"""The maximum number of bytes to buffer behind a blocked request before reading from the connection is paused."""
+"""The maximum amount of input to buffer while a request is blocked. Above this limit, reading from the connection is paused."""
 IDENTITY_BYTES_MAX: Final = 16_384
 """The maximum encoded size of a connection's authenticated identities. A limit is needed because the identities are included in every write
 transaction.
 """
 _WATCH_KINDS: Final = {1: (True,), 2: (False,), 3: (True, False)}
-"""Maps each watch type in a removeWatches request to the kinds of watch to remove: True for a child watch, False for a data watch."""
+"""Maps each watcher type in a removeWatches request to the watches that it removes. True stands for child watches, and False for data
+watches.
+"""
 
 
 class ClientChannel(Protocol):
@@ -39,7 +41,7 @@ class ClientChannel(Protocol):
     """Whether the send buffer is full. The I/O layer calls :meth:`ZkConversation.proceed` when the buffer has drained."""
 
     def heard(self, body: bytes, *, is_handshake: bool) -> None:
-        """Record a received frame for request capture."""
+        """Pass a received frame to the component that captures requests."""
 
     def send(self, frame: bytes) -> None:
         """Send a frame to the client."""
@@ -68,7 +70,7 @@ class ZkConversation:
         self.received = 0
         self.sent = 0
         self.in_flight: deque[tuple[int, ZkRequest, int, float]] = deque()
-        """The writes that were submitted but not yet applied: xid, request, size and start time."""
+        """The writes that have been submitted but not yet applied, as (xid, request, size, start time) tuples."""
         self._server = server
         self._reporter = reporter
         self._channel = channel
@@ -113,7 +115,7 @@ class ZkConversation:
             self._reporter.clients_changed()
 
     def proceed(self) -> None:
-        """Handle buffered requests until a request has to wait."""
+        """Process buffered requests in order, stopping at the first one that cannot be handled yet."""
         try:
             is_waiting = self._handle_frames()
         except ZkMalformed as error:

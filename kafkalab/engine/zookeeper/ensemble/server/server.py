@@ -1,9 +1,9 @@
 """Implements the state machine that ZAB replicates, and manages one server's client connections.
 
-Every write is a transaction, and so is opening, moving or closing a session. All servers apply each transaction once it is committed, and
-the server that holds the client's connection sends the response. As in ZooKeeper, failed writes are also assigned a zxid. Reads are served
-from the local tree. Only the leader expires sessions, based on the activity that followers report. A server that is not part of a quorum
-does not serve clients.
+Every write is a transaction. So is opening a session, moving it to another connection, or closing it. All servers apply each transaction
+once it is committed, and the server that the client is connected to sends the response. As in ZooKeeper, failed writes are also assigned a
+zxid. Reads are served from the local tree. Only the leader expires sessions, based on the activity that followers report. A server that is
+not part of a quorum does not serve clients.
 """
 
 from __future__ import annotations
@@ -24,7 +24,9 @@ from kafkalab.engine.zookeeper.ensemble.wire import JuteReader, OpCode, ZkCode, 
 
 HANDSHAKE_TIMEOUT_MS: Final = 10_000.0
 SESSION_ID_BASE: Final = 1 << 56
-"""A session id is this base plus the zxid that opened the session. The result is unique and resembles a real ZooKeeper session id."""
+"""The base value for session ids. Each id is this value plus the zxid of the transaction that opened the session, so it is unique and looks
+like a real ZooKeeper session id.
+"""
 
 
 class ZooKeeperServer:

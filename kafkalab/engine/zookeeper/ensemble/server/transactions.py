@@ -1,4 +1,4 @@
-"""The encoding of sessions and of the transactions that ZAB replicates.
+"""Defines how sessions and ZAB transactions are serialized.
 
 Both are stored on disk, so changing the encoding requires a new data directory format.
 """

@@ -76,7 +76,8 @@ class TreeNode:
     @property
     def stat(self) -> ZnodeStat:
         count, size = len(self.children), len(self.data or b"")
-        # cversion counts both child creations and child deletions, and deletions = creations - count.
+        # cversion counts both child creations and child deletions. The number of deletions is the number of children ever created minus the
+        # current number of children.
         cversion = _wrapped(2 * self.creations - count)
         return ZnodeStat(
             self.czxid, self.mzxid, self.ctime, self.mtime, self.version, cversion, self.aversion, self.owner, size, count, self.pzxid
@@ -147,7 +148,7 @@ class DataTree:
         return ZkReply(op, data=node.data, stat=node.stat)
 
     def node_at(self, path: str) -> TreeNode | None:
-        """Look up a client-supplied path. ZooKeeper treats the empty path as the root."""
+        """Look up the znode at a client-supplied path. ZooKeeper treats an empty path as the root."""
         return self.nodes.get(path or "/")
 
     def _find(self, path: str) -> TreeNode:

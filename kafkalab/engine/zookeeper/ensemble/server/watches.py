@@ -59,7 +59,7 @@ class WatchTable:
             del self._watchers[key]
 
     def forget(self, watcher: ZnodeWatcher) -> None:
-        """Remove all watches of a connection."""
+        """Remove all watches registered by a connection."""
         for key in list(self._keys.get(watcher, ())):
             self.remove(key, watcher)
         self._keys.pop(watcher, None)

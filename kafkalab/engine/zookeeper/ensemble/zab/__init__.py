@@ -1,4 +1,5 @@
 """The ZooKeeper Atomic Broadcast (ZAB) protocol.
 
-A leader orders opaque transactions. Each transaction is applied only after a majority of the servers has persisted it.
+The leader determines the order of transactions without interpreting their contents. A transaction is applied only after a majority of the
+servers have persisted it.
 """

@@ -28,7 +28,7 @@ class ZabVote(NamedTuple):
 
 
 class FastLeaderElection(ZabRole):
-    """The role of a server during a leader election. The server votes only for itself or for a connected peer."""
+    """Implements a server's behavior during a leader election. The server votes only for itself or for a connected peer."""
 
     state = ZabState.LOOKING
 
@@ -37,8 +37,8 @@ class FastLeaderElection(ZabRole):
         self._own = self._vote = ZabVote(self._history.current_epoch, self._history.last_zxid, member.node_id)
         self._votes: dict[int, ZabVote] = {}
         self.early_followers: dict[int, QuorumPacket] = {}
-        """Requests from peers that want to follow this server. They arrive early when a peer learns the election result before this server
-        does.
+        """Requests from peers to become followers, received while this server is still in the election. This happens when a peer learns the
+        result first.
         """
 
     def begin(self) -> None:

@@ -21,7 +21,7 @@ _METHODS: Final[dict[int, Synchronization]] = {PacketKind.DIFF: "DIFF", PacketKi
 
 
 class ZabFollower(ZabRole):
-    """The role of a server that follows a leader. The role ends when the connection to that leader closes."""
+    """Implements a server's behavior as a follower. The server stops following when its connection to the leader closes."""
 
     state = ZabState.FOLLOWING
     leader_id: int
@@ -124,8 +124,9 @@ class ZabFollower(ZabRole):
                 self._leave(translatable("leader {leader} sent a corrupt proposal"))
                 return
             for proposal in proposals:
-                # A proposal that originated on this server always corresponds to the server's oldest pending submission. Submissions from
-                # earlier connections cannot interfere, because they were proposed before this follower resumed serving.
+                # If this server submitted the proposed transaction, it must be the oldest one that is still pending here. Transactions
+                # submitted over earlier connections cannot be mistaken for it, because they were proposed before this follower resumed
+                # serving clients.
                 if proposal.server_id == member.node_id and self._origins:
                     self._history.origins[proposal.zxid] = self._origins.popleft()
             self._history.append(proposals)

@@ -63,7 +63,9 @@ class ZabHistory:
         self.accepted_epoch = 0
         """The highest epoch that this server has accepted. The server will not follow a leader with a lower epoch."""
         self.current_epoch = 0
-        """The most recent epoch in which this server finished synchronizing with the leader and persisted the synchronized transactions."""
+        """The most recent epoch in which this server finished synchronizing with the leader and wrote the leader's transaction history to
+        disk.
+        """
         self.applied_zxid = 0
         self.origins: dict[int, Any] = {}
         """Maps zxids to the ``origin`` values passed to ``submit``, for transactions that this server has not applied yet."""
@@ -130,7 +132,7 @@ class ZabHistory:
         self._store_epochs(epoch, self.current_epoch)
 
     def enter_epoch(self) -> None:
-        """Persist the accepted epoch as the current epoch. The leader's history must already be on disk."""
+        """Make the accepted epoch the current epoch, and persist the change. The leader's transaction history must already be on disk."""
         self._store_epochs(self.accepted_epoch, self.accepted_epoch)
 
     def _store_epochs(self, accepted: int, current: int) -> None:
@@ -139,7 +141,7 @@ class ZabHistory:
             self.accepted_epoch, self.current_epoch = accepted, current
 
     def append(self, proposals: Sequence[Proposal]) -> None:
-        """Append proposals. They become durable asynchronously."""
+        """Append proposals to the transaction log. They are synced to disk in the background."""
         self._unapplied.extend(proposals)
         self._log.append(proposals)
 

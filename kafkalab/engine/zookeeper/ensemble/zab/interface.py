@@ -8,7 +8,9 @@ from enum import StrEnum
 from typing import Any, Final, Protocol
 
 COUNTER_BITS: Final = 32
-"""The width of the counter in a zxid. A zxid consists of the leader's epoch followed by a counter that starts at 1 in each epoch."""
+"""The number of bits in the counter part of a zxid. A zxid consists of the leader's epoch followed by a counter that starts at 1 in each
+epoch.
+"""
 
 
 class ZabState(StrEnum):
@@ -101,8 +103,8 @@ class AtomicBroadcast(Protocol):
         """The ids of the followers that are up to date. Meaningful only on the leader."""
 
     def submit(self, payload: bytes, origin: Any = None) -> None:
-        """Submit a transaction, to be committed after this server's earlier submissions. The call is ignored unless the server is serving
-        clients.
+        """Submit a transaction. It will be committed after any transactions that this server submitted earlier. The call is ignored unless
+        the server is serving clients.
 
         The transaction is never applied synchronously, so the state machine can call this method while it is applying another transaction.
         """

@@ -1,9 +1,10 @@
 """Implements the three phases of the leader role.
 
-- **Discovery.** The leader collects the accepted epochs of a majority and proposes a higher epoch, which a majority must accept. Each
-  server accepts an epoch only once, so an epoch has only one leader. If a server in that majority has a newer history, the leader steps
-  down.
-- **Synchronization.** Followers receive the leader's history, which is committed once a majority has persisted it and entered the epoch.
+- **Discovery.** The leader collects the last accepted epoch from a majority of the servers and proposes a higher one, which a majority must
+  accept. Each server accepts a given epoch only once, so no epoch can have two leaders. If a server in that majority has a more recent
+  transaction history, the leader steps down.
+- **Synchronization.** The leader sends its transaction history to the followers. The history is committed once a majority of the servers
+  have persisted it and switched to the new epoch.
 - **Broadcast.** The leader proposes transactions, and commits each transaction once a majority has persisted it.
 """
 
@@ -26,7 +27,7 @@ COUNTER_MAX: Final = (1 << COUNTER_BITS) - 1
 
 @dataclass(slots=True)
 class Learner:
-    """The leader's state for one follower connection."""
+    """The state that the leader keeps for each connected follower."""
 
     accepted_epoch: int
     ack_epoch: QuorumPacket | None = None
@@ -35,7 +36,7 @@ class Learner:
     and commit.
     """
     acked_zxid: int | None = None
-    """The last zxid that the follower acknowledged, or None until the follower has entered the epoch."""
+    """The last zxid that the follower acknowledged, or None until the follower has switched to the leader's epoch."""
     silent_beats: int = 0
     awaited_zxid: int = 0
     awaited_beats: int = 0
@@ -53,7 +54,7 @@ class Learner:
 
 
 class ZabLeader(ZabRole):
-    """The role of a server that has won a leader election."""
+    """Implements a server's behavior after it has won a leader election."""
 
     state = ZabState.LEADING
 
@@ -104,8 +105,8 @@ class ZabLeader(ZabRole):
                 del self._learners[peer_id]
             elif learner.acked_zxid is not None:
                 member.send(peer_id, QuorumPacket(PacketKind.PING))
-        # Announce this leader to the connected peers that are not following it. The writes also reveal dead connections to peers that have
-        # lost power.
+        # Announce this server's leadership to connected peers that are not following it. Sending these packets also detects connections
+        # that are dead because the peer lost power.
         self._announce(member.connected - self._learners.keys())
         self._check_quorum(translatable("no response from a majority of servers within syncLimit"))
 

@@ -16,8 +16,8 @@ from kafkalab.engine.zookeeper.ensemble.zab.packets import QuorumPacket
 BEATS_PER_TICK: Final = 2
 """The number of times that the server's timer fires per ZooKeeper tick.
 
-Timeouts are measured by counting these timer events rather than elapsed time. This keeps a server that was stalled from wrongly timing out
-its peers.
+Timeouts are measured by counting timer events rather than by elapsed time. Otherwise, a server that had stalled could wrongly conclude that
+its peers had timed out.
 """
 
 
@@ -58,7 +58,8 @@ class ZabMember:
     def disconnect(self, peer_id: int) -> None:
         """Close the connection to a peer.
 
-        A leader and a follower always disconnect when either changes role, so stale packets never reach the new role.
+        A leader and a follower always disconnect when either one changes role, so a server never receives packets that were meant for its
+        previous role.
         """
         if peer_id in self.connected:
             self.connected.remove(peer_id)

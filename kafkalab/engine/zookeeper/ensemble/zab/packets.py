@@ -20,7 +20,7 @@ class PacketKind(IntEnum):
     LEADING = 2
     """The sender is the leader or has just won an election. ``epoch`` is 0 until the sender has chosen the new epoch."""
     FOLLOWER_INFO = 3
-    """A request to follow the recipient. ``epoch`` is the sender's accepted epoch."""
+    """The sender asks to become the recipient's follower. ``epoch`` is the last epoch that the sender accepted."""
     LEADER_INFO = 4
     """Announces the leader's new ``epoch``."""
     ACK_EPOCH = 5
@@ -32,7 +32,7 @@ class PacketKind(IntEnum):
     SNAP = 8
     """``data`` contains a snapshot taken at ``zxid``, followed by the later proposals. ``number`` is the snapshot size in bytes."""
     ACK = 9
-    """The follower has entered the epoch and has persisted all transactions up to ``zxid``."""
+    """The follower has switched to the leader's epoch and has persisted all transactions up to ``zxid``."""
     UP_TO_DATE = 10
     """All transactions up to ``zxid`` are committed, and the follower can start serving clients."""
     REQUEST = 11
@@ -46,7 +46,7 @@ class PacketKind(IntEnum):
     proposals.
     """
     PING = 15
-    """A liveness check from the leader. The follower's response carries its state machine's heartbeat in ``data``."""
+    """A liveness check from the leader. In the follower's response, ``data`` holds the heartbeat payload supplied by its state machine."""
 
 
 IS_NEW_PROMISE: Final = 1

@@ -1,4 +1,4 @@
-"""The checksummed encoding of transactions, used in the log, in snapshot files and in the leader's packets."""
+"""Serializes transactions with a checksum. The same encoding is used in the log, in snapshot files and in packets from the leader."""
 
 from __future__ import annotations
 
@@ -53,6 +53,6 @@ def is_unfinished(tail: bytes) -> bool:
         return True
     size, _ = _ENVELOPE.unpack_from(tail)
     zxid, _, _ = _HEAD.unpack_from(tail, _ENVELOPE.size)
-    # A corrupt size field can look like a partial write. To tell them apart, search the remaining data for the next proposal's zxid, which
-    # cannot be present after a partial write.
+    # A corrupt size field can look like a partial write. To tell them apart, search the remaining data for the next proposal's zxid. If the
+    # write was merely cut short, that zxid will not be there.
     return size > len(tail) - _ENVELOPE.size and (zxid + 1).to_bytes(9, "big", signed=True)[1:] not in tail
