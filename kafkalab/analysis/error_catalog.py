@@ -304,7 +304,7 @@ def is_expected(api_key: int, error: str) -> bool:
     return is_probe or error in _NOTHING_TO_DO or is_routine_error(spec.name, error)
 
 
-def is_passing(given: GivenError) -> bool:
+def is_transient(given: GivenError) -> bool:
     """Whether an error is transient and caused by a leader change. Healthy clients also receive such errors."""
     has_lasted = given.times >= LASTING_TIMES_MIN and given.last_ms - given.first_ms >= LASTING_MS_MIN
     return _entry_of(given).advice == _FOLLOWS_METADATA and not has_lasted

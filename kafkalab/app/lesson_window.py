@@ -133,7 +133,7 @@ class LessonWindow(QObject):
         """
         self._hides_set_up, history = False, self.window.history
         self.window.context.player.go_live()
-        history.edit(ClusterModel.forget_timeline)
+        history.edit(ClusterModel.clear_timeline)
         self._pump.pump_once()
         history.take_checkpoint()
         del history.checkpoints[:-1]

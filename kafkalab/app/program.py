@@ -199,7 +199,7 @@ def run_recording(path: Path, recording: Recording, at_ms: float | None = None) 
         return app.exec()
 
 
-def show_refusal(text: str) -> None:
+def show_open_error(text: str) -> None:
     """Show a message box that explains why a file cannot be opened."""
     _app, _settings = _set_up(None)
     parent = QWidget()

@@ -21,11 +21,11 @@ if TYPE_CHECKING:
 class Application(QApplication):
     """Handles file-open events. On macOS, a double-clicked file arrives as an event rather than a command-line argument."""
 
-    file_asked = Signal(object)  # Path
+    file_requested = Signal(object)  # Path
 
     def event(self, event: QEvent) -> bool:
         if isinstance(event, QFileOpenEvent) and event.file():
-            self.file_asked.emit(Path(event.file()))
+            self.file_requested.emit(Path(event.file()))
             return True
         return super().event(event)
 
@@ -41,7 +41,7 @@ class Recordings(QObject):
         self._settings = settings
         self._contexts: list[WindowContext] = []
         if isinstance(app, Application):
-            app.file_asked.connect(self._on_file_open_event)
+            app.file_requested.connect(self._on_file_open_event)
 
     def offer(self, context: WindowContext) -> None:
         """Let the user open recording files from the given window."""

@@ -175,11 +175,11 @@ commands.command(cls=CtlCommand, context_settings={"ignore_unknown_options": Tru
 def dump_log(context: typer.Context) -> None:
     """Print log and index files, like kafka-dump-log.sh. The files are only read, so the node can keep running."""
     from kafkalab.tools import launch
-    from kafkalab.tools.dump_log import OWN_PROGRAM, is_wrong_usage
+    from kafkalab.tools.dump_log import OWN_PROGRAM, is_usage_error
 
     status = launch.run("dump-log", context.args, OWN_PROGRAM)
     # Unlike kafka-dump-log.sh, this command reserves status 1 for damaged files.
-    raise typer.Exit(EXIT_USAGE if status and is_wrong_usage(context.args) else status)
+    raise typer.Exit(EXIT_USAGE if status and is_usage_error(context.args) else status)
 
 
 @commands.command(name="format")

@@ -69,13 +69,13 @@ def open_file(
     if not why:
         try:
             with long_lived_imports():
-                from kafkalab.app.program import run_recording, show_refusal
+                from kafkalab.app.program import run_recording, show_open_error
         except ImportError as error:
             if (why := no_qt(error)) is None:
                 raise
         else:
             if recording is not None:
                 raise typer.Exit(run_recording(file, recording, at_ms))
-            show_refusal(refusal)
+            show_open_error(refusal)
     typer.echo(f"kafkalab open: {refusal or why}", err=True)
     raise typer.Exit(EXIT_FAILED)

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Final
 
-from kafkalab.analysis.recording.file import opening_line, path_of_part
+from kafkalab.analysis.recording.file import open_command_line, path_of_part
 from kafkalab.cli.recording import check_record_file
 from kafkalab.simulator.scenarios.catalogue import SCENARIOS, find
 from kafkalab.simulator.scenarios.live_stage import LiveStage
@@ -50,7 +50,7 @@ def run(scenario_id: str | None, *, live: bool, seed: int, keep: bool, say: Say,
     if verdict.kept is not None:
         say(f"the nodes' data directories are in {verdict.kept}")
     if record is not None:
-        say(f"recording: {opening_line(record)}")
+        say(f"recording: {open_command_line(record)}")
     return EXIT_OK if verdict.is_held else EXIT_VIOLATED
 
 

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from kafkalab.analysis.recording.file import opening_line
+from kafkalab.analysis.recording.file import open_command_line
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.common.texts import counted
@@ -195,7 +195,7 @@ def simulate(options: SimulateOptions, say: Say) -> int:
     if options.record is not None:
         is_recorded = totals.wrong or totals.seeds == options.seeds == 1
         say(
-            f"recording: {opening_line(options.record)}"
+            f"recording: {open_command_line(options.record)}"
             if is_recorded
             else "No seed failed, so nothing was recorded. Use --seed N to record a specific seed."
         )

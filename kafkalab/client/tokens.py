@@ -14,7 +14,7 @@ from kafkalab.engine.security.jwt import read_token
 from kafkalab.engine.security.oauthbearer import TokenRefused
 from kafkalab.engine.tls.identity_provider import TOKEN_URL, fetch_token
 
-USED_SHARE: Final = 0.8
+REFRESH_FRACTION: Final = 0.8
 """A token is refreshed after this fraction of its lifetime has elapsed. This matches Kafka's default for
 sasl.login.refresh.window.factor.
 """
@@ -47,7 +47,7 @@ class TokenSource:
                     raise AuthenticationFailed(str(e)) from e
                 # If the token's lifetime cannot be determined, do not reuse the token.
                 with suppress(TokenRefused, KeyError, TypeError, OverflowError):
-                    self._renew_at = now + (read_token(self._token or "")[1]["exp"] - now) * USED_SHARE
+                    self._renew_at = now + (read_token(self._token or "")[1]["exp"] - now) * REFRESH_FRACTION
             return self._token
 
     def librdkafka(self) -> dict[str, str]:

@@ -26,14 +26,14 @@ from kafkalab.lab.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerR
 T = TypeVar("T")
 
 LOOK_TIMEOUT_S: Final = 5.0
-AGAIN_AFTER_S: Final = 3.0
+RETRY_INTERVAL_S: Final = 3.0
 """How long to wait before contacting an unresponsive worker again, or before repeating the search for the internal topics."""
 START_S: Final = 30.0
 """Startup grace period. A worker joins its group before its REST API is ready, and returns 404 until then."""
 NO_WORKER: Final = translatable("No worker is reachable. See the Workers tab for details.")
 
 
-class WorkerSighting(NamedTuple):
+class WorkerGroupInfo(NamedTuple):
     """The information that the app already has about a Connect worker group. This is the input for each refresh of the group's state."""
 
     urls: Sequence[str]
@@ -114,7 +114,7 @@ class ConnectWatcher:
         self._joined_at: dict[str, float] = {}
         self._searched_at = -inf
 
-    def look(self, sighting: WorkerSighting) -> ConnectState:
+    def look(self, sighting: WorkerGroupInfo) -> ConnectState:
         """Refresh and return the worker group's state. This call blocks. Broker and worker errors are included in the result instead of
         being raised.
         """
@@ -151,7 +151,7 @@ class ConnectWatcher:
         self.state = replace(state, connectors=masked, history=history, topics=topics, problem=problem)
         return self.state
 
-    def _check_worker(self, url: str, sighting: WorkerSighting) -> tuple[ConnectWorker, float]:
+    def _check_worker(self, url: str, sighting: WorkerGroupInfo) -> tuple[ConnectWorker, float]:
         """Contact a worker and check that it belongs to this Kafka cluster.
 
         The check is needed because a remote worker may advertise ``localhost``, where an unrelated worker could be listening.
@@ -163,7 +163,7 @@ class ConnectWatcher:
             return ConnectWorker(url, needs_consent=True), -inf
         worker, called_at = self._called.get(url, (ConnectWorker(url), -inf))
         login = sighting.logins.get(url.removesuffix("/"))
-        if worker.version or now - called_at < AGAIN_AFTER_S:
+        if worker.version or now - called_at < RETRY_INTERVAL_S:
             return worker._replace(login=login), called_at
         try:
             identity = WorkerApi(url, LOOK_TIMEOUT_S, login).identity()
@@ -175,11 +175,11 @@ class ConnectWatcher:
             return ConnectWorker(url, problem=translatable("The worker at {url} belongs to another Kafka cluster.").format(url=url)), now
         return ConnectWorker(url, identity.version or "?", login=login), now
 
-    def _find_topics(self, sighting: WorkerSighting) -> None:
+    def _find_topics(self, sighting: WorkerGroupInfo) -> None:
         known = {store: tail.topic for store, tail in self._tails.items() if tail.topic in sighting.topics}
         found = {**known, **{store: topic for store, topic in sighting.read_topics.items() if topic in sighting.topics}}
         can_tell = self._worker_ids or sighting.is_only_group
-        if len(found) < len(Store) and can_tell and time.monotonic() - self._searched_at >= AGAIN_AFTER_S:
+        if len(found) < len(Store) and can_tell and time.monotonic() - self._searched_at >= RETRY_INTERVAL_S:
             self._searched_at = time.monotonic()
             found = self._finder.find(sighting.topics, self._worker_ids, found)
         if any(found.get(store) != tail.topic for store, tail in self._tails.items()):

@@ -17,7 +17,7 @@ from kafkalab.lessons.java_orders import FILE_ORDERS, check_java_order
 from kafkalab.lessons.readings import NEW, NONE, LessonReading, Phrase, Situation, read_reading, read_words
 from kafkalab.lessons.settings import check_broker_settings, check_topic_settings
 from kafkalab.lessons.typography import check_quotes
-from kafkalab.workload.orders import CLIENT_ORDERS, check_client_order
+from kafkalab.workload.orders import CLIENT_ORDERS, validate_client_command
 
 SECONDS_MAX: Final = 600
 NUMBER_MAX: Final = 1e12
@@ -132,7 +132,7 @@ def _read_call(words: Sequence[str], *, checks_values: bool, on_zookeeper: bool)
         if is_text or (isinstance(value, float) and not abs(value) < NUMBER_MAX):
             raise ValueError(translatable("Expected syntax: {usage}").format(usage=call.command.usage))
     if call.name in CLIENT_ORDERS:
-        check_client_order(call)
+        validate_client_command(call)
     elif call.name == "alter_brokers":
         check_broker_settings(call.values["config"])
     elif call.name in ("create_topic", "alter_topic"):

@@ -29,7 +29,7 @@ from kafkalab.lessons.readings import Situation, as_text, read_reading, read_wor
 from kafkalab.lessons.stage import LessonStage
 from kafkalab.lessons.text import plain
 from kafkalab.lessons.view import LessonView, Phase, StepView
-from kafkalab.workload.orders import CLIENT_ORDERS, ClientOrders
+from kafkalab.workload.orders import CLIENT_ORDERS, ClientCommands
 
 LOOK_INTERVAL_S: Final = 0.15
 WAIT_TIMEOUT_S: Final = 60.0
@@ -81,7 +81,7 @@ class LessonPlay:
         """
         self._countdown: Countdown | None = None
         """The step's countdown, if it is waiting to be started."""
-        self._deed_at_ms = 0.0
+        self._action_at_ms = 0.0
         self._is_manual_action = False
         """Whether the learner performs the step's action manually. If so, the exact time of the action is unknown."""
 
@@ -105,7 +105,7 @@ class LessonPlay:
         self._countdown = head.countdown
         self._prepare(head.prepare)
         self._since = self._look(is_exact=True)
-        self._deed_at_ms = time.time() * 1000
+        self._action_at_ms = time.time() * 1000
         self._show(intro=fill(head.text, self._text_context()))
         self._show_step(wait="", wait_ends_ms=None)
         self._begin(0)
@@ -247,7 +247,7 @@ class LessonPlay:
         self._look(is_exact=True)
         self._is_manual_action = bool(step.do)
         if step.has_actions:
-            self._since, self._deed_at_ms = self._now, time.time() * 1000
+            self._since, self._action_at_ms = self._now, time.time() * 1000
         # If a step has a button, the countdown normally starts when the button is clicked. A countdown that starts on a condition must be
         # set up now, because the learner can satisfy the condition without clicking the button.
         if step.countdown is not None and not step.test and (not step.button or step.countdown.after is not None):
@@ -293,7 +293,7 @@ class LessonPlay:
         if self._is_manual_action:
             # Start the replay shortly before the step was completed. This skips the idle time that the learner spent reading and typing.
             lead_s = REPLAY_LEAD_S + step.steady_s + (step.countdown.seconds if step.countdown else 0)
-            self._deed_at_ms = max(self._deed_at_ms, (time.time() - lead_s) * 1000)
+            self._action_at_ms = max(self._action_at_ms, (time.time() - lead_s) * 1000)
         self._look(is_exact=True)
         is_as_expected = self._wait(step.expect, EXPECT_TIMEOUT_S)
         self._show_step(
@@ -307,14 +307,14 @@ class LessonPlay:
             can_go_on=bool(step.explanation or step.question or step.has_replay),
             wait="",
             wait_ends_ms=None,
-            replay=(self._deed_at_ms, time.time() * 1000) if step.has_replay else None,
+            replay=(self._action_at_ms, time.time() * 1000) if step.has_replay else None,
         )
         self._show(surprise=(), problem="")
 
     # --- orders --------------------------------------------------------------------------------------------
 
     def _start_action(self) -> None:
-        self._deed_at_ms, self._is_manual_action = time.time() * 1000, False
+        self._action_at_ms, self._is_manual_action = time.time() * 1000, False
         if self.step.button:
             self._countdown = self.step.countdown
             self._show_step(wait="", wait_ends_ms=None)
@@ -361,7 +361,7 @@ class LessonPlay:
 
     def _receiver_of(self, command: str) -> object:
         if command in CLIENT_ORDERS:
-            return ClientOrders(self._stage.roster)
+            return ClientCommands(self._stage.roster)
         return FileOrders(self._now) if command in FILE_ORDERS else self._stage.cluster
 
     def _wait(self, conditions: Sequence[Condition], timeout_s: float) -> bool:

@@ -14,7 +14,7 @@ from kafkalab.lessons.errors import unknown_word
 
 _OF_BROKERS: Final = {**BROKER_CONFIGS, **DYNAMIC_ONLY_CONFIGS, **ZOOKEEPER_CONFIGS}
 _PLAIN_TYPES: Final = frozenset({ConfigType.BOOLEAN, ConfigType.INT, ConfigType.SHORT, ConfigType.LONG, ConfigType.DOUBLE})
-WITH_WORDS: Final = (
+STRING_CONFIGS: Final = (
     "compression.type",
     "group.consumer.assignors",
     "group.consumer.migration.policy",
@@ -36,7 +36,7 @@ def check_broker_settings(settings: Mapping[str, str | None]) -> None:
     """
     for name, value in settings.items():
         definition = _definition(name, _OF_BROKERS)
-        if (definition.type not in _PLAIN_TYPES and name not in WITH_WORDS) or name in _OF_THE_HOST:
+        if (definition.type not in _PLAIN_TYPES and name not in STRING_CONFIGS) or name in _OF_THE_HOST:
             raise ValueError(
                 translatable(
                     "A lesson cannot set {setting}, because it could give access to resources outside the lesson's cluster."

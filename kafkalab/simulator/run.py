@@ -319,7 +319,7 @@ def _run(
     if transactors:
         transfers = start_transfers(world, history, own_rng, producers=transactors, replicas=min(3, settings.brokers))
     members = [
-        make_member(world, f"member-{number}", GROUP, history, partitions, is_hasty=settings.is_wide)
+        make_member(world, f"member-{number}", GROUP, history, partitions, commits_late=settings.is_wide)
         for number in range(1, settings.members + 1)
     ]
     for number, member in enumerate(members):

@@ -56,10 +56,10 @@ class Execution:
                     self._tree = None
             lines = self._report(cluster.host)
             if status and (record := self._options.record) is not None and record.path is not None:
-                from kafkalab.analysis.recording.file import opening_line
+                from kafkalab.analysis.recording.file import open_command_line
 
                 cluster.host.note_failure(record.title, f"exit status {status}")
-                lines.append(f"kafkalab exec: recording: {opening_line(record.path)}")
+                lines.append(f"kafkalab exec: recording: {open_command_line(record.path)}")
             if status and window is not None and window.is_open and not self._signals:
                 lines.append(f"kafkalab exec: exit status {status}. {KEPT_NOTICE}")
             # Return the command's status even if stderr is closed.

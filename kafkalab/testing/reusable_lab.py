@@ -83,15 +83,15 @@ class ReusableLab(Lab):
         :raises RecordingError: when the file cannot be written.
         """
         assert self._recorder is not None and self._record is not None, "the lab is recorded"
-        from kafkalab.analysis.recording.file import opening_line, save_recording
+        from kafkalab.analysis.recording.file import open_command_line, save_recording
 
         self.note_failure(title, detail)
         if self._record.path is not None:
-            return opening_line(self._record.path)
+            return open_command_line(self._record.path)
         recording = self._recorder.snapshot()
         recording.about = replace(recording.about, title=title)
         save_recording(path, recording, self.read_requests(Cursor()))
-        return opening_line(path, ((recording.about.failure_ms or recording.end_ms) - recording.start_ms) / 1000)
+        return open_command_line(path, ((recording.about.failure_ms or recording.end_ms) - recording.start_ms) / 1000)
 
     def show(self) -> None:
         """Show the cluster in the app, unless its window is already open."""

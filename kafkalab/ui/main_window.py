@@ -33,7 +33,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.frame.closing import ClosingOverlay
 from kafkalab.ui.shell.frame.context_menus import context_menu
 from kafkalab.ui.shell.frame.docks import INSPECTOR, SIDEBAR, TIMELINE, Docks
-from kafkalab.ui.shell.frame.drops import dropped_paths, take_drop
+from kafkalab.ui.shell.frame.drops import dropped_paths, handle_drop
 from kafkalab.ui.shell.frame.layouts import Layouts
 from kafkalab.ui.shell.frame.leaving import ask_to_leave
 from kafkalab.ui.shell.frame.menus import MenuBar
@@ -413,7 +413,7 @@ class MainWindow(QMainWindow):
         if paths := dropped_paths(event.mimeData()):
             event.setDropAction(Qt.DropAction.CopyAction)
             event.accept()
-            take_drop(self.context, paths, self.mapToGlobal(event.position().toPoint()))
+            handle_drop(self.context, paths, self.mapToGlobal(event.position().toPoint()))
 
     # --- leaving -----------------------------------------------------------------------------------
 

@@ -32,7 +32,7 @@ PROGRAM_TIMEOUT_S: Final = 60.0
 LOOK_INTERVAL_S: Final = 0.02
 
 
-class ClientOrders:
+class ClientCommands:
     """The client commands. Each blocks until it completes, and raises :class:`HostError` on failure."""
 
     def __init__(self, roster: ProgramRoster) -> None:
@@ -158,7 +158,7 @@ class ClientOrders:
     def _program(self, name: str) -> ClientProgram:
         if (program := self._roster.named(name)) is None:
             raise HostError(translatable("There is no built-in client named {name}.").format(name=name))
-        self._roster.on_order(program)
+        self._roster.on_text_command(program)
         return program
 
     def _put(self, blank: ProgramSpec, settings: Settings | None, *, stopped: bool) -> None:
@@ -167,7 +167,7 @@ class ClientOrders:
             self.remove_program(spec.name)
         if len(self._roster.all) >= PROGRAMS_MAX:
             raise HostError(TOO_MANY)
-        self._roster.on_order(self._roster.add(spec))
+        self._roster.on_text_command(self._roster.add(spec))
         if not stopped:
             self.start_program(spec.name)
 
@@ -189,11 +189,11 @@ class ClientOrders:
             self._roster.advance()
 
 
-CLIENT_ORDERS: Final[Mapping[str, Command]] = commands_of(ClientOrders)
+CLIENT_ORDERS: Final[Mapping[str, Command]] = commands_of(ClientCommands)
 """The client commands, keyed by method name."""
 
 
-def check_client_order(order: Call) -> None:
+def validate_client_command(order: Call) -> None:
     """Validate a command as far as possible without a cluster.
 
     :raises ValueError: for the first error found.

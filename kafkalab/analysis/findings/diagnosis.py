@@ -47,7 +47,7 @@ class ClientDiagnosis:
     """
     explained_by: ClassVar[Collection[str]] = ()
     """The finding kinds that are root causes of this problem and are shown in its place. This is the inverse of ``explains``."""
-    reads_ruled: ClassVar[bool] = False
+    includes_faulted_requests: ClassVar[bool] = False
     """Whether the diagnosis also receives requests that were affected by a fault rule."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -148,7 +148,7 @@ class ClientDiagnosis:
         elif not finding.is_over or text is not finding.text:
             self._end(key, joined((text, translatable("This problem has been resolved.")), " "))
 
-    def end_silent(self) -> None:
+    def expire_stale(self) -> None:
         """Expire any finding that has not been reported again within ``lasts_ms``."""
         for key, finding in list(self.findings.items()):
             if finding.is_over or self.cluster.now_ms - finding.last_ms <= self.lasts_ms or self.still_holds(finding):

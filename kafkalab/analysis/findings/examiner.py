@@ -73,7 +73,7 @@ class Examiner:
                 self._run_guarded(cluster.take_row, new)
                 is_ruled = new.row.rule is not None
                 for diagnosis in self._readers.get(new.row.api_key, ()):
-                    if diagnosis.reads_ruled or not is_ruled:
+                    if diagnosis.includes_faulted_requests or not is_ruled:
                         self._run_guarded(diagnosis.on_request, new)
             else:
                 cluster.take_event(new)
@@ -85,7 +85,7 @@ class Examiner:
         self._run_guarded(self.applications.settle, now_ms)
         for diagnosis in self._diagnoses:
             self._run_guarded(diagnosis.review)
-            diagnosis.end_silent()
+            diagnosis.expire_stale()
 
     def findings(self, kind: str | None = None) -> list[Finding]:
         """Return one finding per root cause, sorted by status (active first), then severity (warnings first), then time (newest first).

@@ -56,7 +56,7 @@ class Members(Recent[str, SeenMember]):
         """Return the group members that belong to a client, excluding any that had left their group by ``at_ms``."""
         return [member for member in self.values() if member.client == client and at_ms < member.gone_ms]
 
-    def note_gone(self, event: RebalanceStepped) -> None:
+    def record_removed_members(self, event: RebalanceStepped) -> None:
         """Record the members that a coordinator has removed."""
         for step in event.members:
             if step.phase == "gone":

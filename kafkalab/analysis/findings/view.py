@@ -179,7 +179,7 @@ class ClusterMirror:
         if isinstance(event, _DISTURBANCES) or (isinstance(event, ev.PartitionChanged) and event.old_leader != event.new_leader):
             self._disturbed_ms = max(self._disturbed_ms, min(event.at_ms, self.now_ms))
         if isinstance(event, RebalanceStepped):
-            self.members.note_gone(event)
+            self.members.record_removed_members(event)
         elif isinstance(event, ev.HandshakeFailed):
             self.handshake_reasons[event.detail[:TEXT_KEPT_MAX]] = event.reason
         elif isinstance(event, _FAILURES):

@@ -37,7 +37,7 @@ class Lineage:
         self._deleted: dict[int, int] = {}
         """Maps each epoch to the offset below which its records were removed by retention or a DeleteRecords request."""
         self._successors: dict[int, LedgerStep] = {}
-        self._partings: tuple[tuple[int, int], ...] = ()
+        self._divergence_offsets: tuple[tuple[int, int], ...] = ()
 
     def kept_end(self, leader_epoch: int) -> int:
         """Return the end offset of the records that survive from this epoch. Any records that the epoch wrote at or after this offset count
@@ -59,7 +59,7 @@ class Lineage:
         """The offset up to which an earlier leader's log matches the current log."""
         if leader_epoch >= self.leader.leader_epoch:
             return OPEN_END
-        return min((offset for epoch, offset in self._partings if epoch > leader_epoch), default=OPEN_END)
+        return min((offset for epoch, offset in self._divergence_offsets if epoch > leader_epoch), default=OPEN_END)
 
     def begin(self, node_id: int, log: LeaderBounds) -> bool:
         """Update the epoch history from the log bounds that a leader reported. Return whether this is a new leader."""
@@ -82,7 +82,7 @@ class Lineage:
             if bounds.get(epoch, (0, 0))[1] < end:
                 self._successors[epoch] = self.leader
         self.cut = tuple((epoch, max(start, parting), end) for epoch, (start, end) in self._bounds.items() if end > parting)
-        self._partings = (*self._partings, (log.leader_epoch, parting))[-EPOCHS_KEPT_MAX:]
+        self._divergence_offsets = (*self._divergence_offsets, (log.leader_epoch, parting))[-EPOCHS_KEPT_MAX:]
         self._bounds = bounds
         self.start_offset = log.start_offset
         for by_epoch in (self._deleted, self._successors):

@@ -71,7 +71,7 @@ class GroupProgress:
         self._lineage = lineage
         self._markers = markers
         self._given: Sequence[tuple[int, int]] = ()
-        self._given_and_lost: tuple[tuple[int, int, int], ...] = ()
+        self._delivered_then_lost: tuple[tuple[int, int, int], ...] = ()
         """Ranges that were delivered and later lost, as (leader epoch, start, end). An unclean election can restore these records."""
         self._first_offset = -1
         self._position = -1
@@ -132,29 +132,29 @@ class GroupProgress:
     def truncate(self, offset: int) -> None:
         """Handle a log truncation: offsets from ``offset`` onward will be reused for other records."""
         self._first_offset, self._position = min(self._first_offset, offset), min(self._position, offset)
-        if not (self._given or self._given_and_lost):
+        if not (self._given or self._delivered_then_lost):
             return
         cut = [(epoch, max(low, start), min(high, end)) for epoch, start, end in self._lineage.cut for low, high in self._given]
         self._given = [(low, min(high, offset)) for low, high in self._given if low < offset]
         lost = []
-        for epoch, start, end in (*self._given_and_lost, *cut):
+        for epoch, start, end in (*self._delivered_then_lost, *cut):
             kept_end = max(start, min(end, self._lineage.kept_end(epoch)))
             if start < kept_end:
                 self._add(start, kept_end)
             if kept_end < end:
                 lost.append((epoch, kept_end, end))
-        self._given_and_lost = tuple(lost[-RANGES_MAX:])
+        self._delivered_then_lost = tuple(lost[-RANGES_MAX:])
 
-    def begin_anew(self, log_end: int) -> None:
+    def reset_ranges(self, log_end: int) -> None:
         """Reset the delivered offset ranges when they can no longer be determined. The record counts are kept."""
         self._skipped_earlier += sum(entry.records for entry in self._gaps(self._frontier(log_end)))
-        self._given, self._given_and_lost, self._jumps = (), (), {}
+        self._given, self._delivered_then_lost, self._jumps = (), (), {}
         self._first_offset = self._position = -1
         self.last_commit = None
 
     def clear(self) -> None:
         """Reset the group's progress, but remember which consumer fetched last."""
-        self.begin_anew(0)
+        self.reset_ranges(0)
         self.fetched_again = self._skipped_earlier = 0
         self.is_reading = False
         self._repeats, self.limits = (), EMPTY_SHARE.limits

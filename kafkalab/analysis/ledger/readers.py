@@ -43,7 +43,7 @@ _Client = tuple[str, str, str]
 
 
 @dataclass(slots=True, eq=False)
-class OffsetQuestion:
+class OffsetLookup:
     """A client's lookup of a group's committed offset."""
 
     fact: GroupOffset
@@ -67,7 +67,7 @@ class PartitionReaders:
         """The ledger entries, keyed by group. Groups without entries are omitted."""
         self._settled_start = self._settled_end = 0
         """The log start and end offsets as of the last update of the group counts."""
-        self._questions: dict[tuple[_Client, str, bool], OffsetQuestion] = {}
+        self._offset_lookups: dict[tuple[_Client, str, bool], OffsetLookup] = {}
         """Recent lookups of committed offsets, keyed by client, group, and a flag that is True for the latest lookup.
 
         The previous lookup is also kept, because the fetches that followed it may be reported late.
@@ -93,14 +93,14 @@ class PartitionReaders:
         self._get_or_create_group(fact.group)
         key = (_client_of(fact), fact.group, True)
         if not fact.is_commit:
-            earlier = self._questions.pop(key, None)
+            earlier = self._offset_lookups.pop(key, None)
             if earlier is not None and not earlier.is_used:
                 earlier.left_ms = min(earlier.left_ms, fact.order_ms)
-                self._questions[_client_of(fact), fact.group, False] = earlier
-            self._questions[key] = OffsetQuestion(fact, left.get(fact.connection, math.inf))
-            _trim(self._questions, CONNECTIONS_MAX)
-        if key not in self._questions or not self._questions[key].is_ambiguous:
-            self._groups[fact.group].committed(fact, has_fetched_offset=key in self._questions)
+                self._offset_lookups[_client_of(fact), fact.group, False] = earlier
+            self._offset_lookups[key] = OffsetLookup(fact, left.get(fact.connection, math.inf))
+            _trim(self._offset_lookups, CONNECTIONS_MAX)
+        if key not in self._offset_lookups or not self._offset_lookups[key].is_ambiguous:
+            self._groups[fact.group].committed(fact, has_fetched_offset=key in self._offset_lookups)
             self._changed[fact.group] = None
 
     def _get_or_create_group(self, group: str) -> GroupProgress:
@@ -122,7 +122,7 @@ class PartitionReaders:
 
     def clients_left(self, left: Mapping[ConnectionId, float]) -> None:
         """Record the times at which clients closed their coordinator connections."""
-        for question in self._questions.values():
+        for question in self._offset_lookups.values():
             question.left_ms = min(question.left_ms, left.get(question.fact.connection, math.inf))
 
     def settle(self) -> list[LedgerEntry]:
@@ -174,7 +174,7 @@ class PartitionReaders:
     def mark_gap(self) -> None:
         """Record that some fetches are missing from the leader's reports."""
         for progress in self._groups.values():
-            progress.begin_anew(self.log_end)
+            progress.reset_ranges(self.log_end)
             progress.limits |= {"unreported"}
         self._changed = dict.fromkeys(self._groups)
 
@@ -211,7 +211,7 @@ class PartitionReaders:
         own = self._bound.get(given.connection)
         asked = [
             question
-            for (client, group, _), question in self._questions.items()
+            for (client, group, _), question in self._offset_lookups.items()
             if client == _client_of(given)
             and own in (None, group)
             and not question.is_used
@@ -228,7 +228,7 @@ class PartitionReaders:
             for question in fitting:
                 question.is_ambiguous = True
                 if (progress := self._groups.get(question.fact.group)) is not None:
-                    progress.begin_anew(self.log_end)
+                    progress.reset_ranges(self.log_end)
                     progress.limits |= {"shared_client_id"}
                     self._changed[progress.group] = None
         fitting[0].is_used = True
@@ -238,7 +238,7 @@ class PartitionReaders:
     def _bind_by_position(self, given: Given) -> bool:
         distances: list[tuple[int, str]] = []
         for group, progress in self._groups.items():
-            last, question = progress.last_given, self._questions.get((_client_of(given), group, True))
+            last, question = progress.last_given, self._offset_lookups.get((_client_of(given), group, True))
             if (
                 last is None
                 or last.share_group

@@ -48,7 +48,7 @@ class NumberedBatch:
         return self._contents
 
 
-def first_names(batches: Collection[NumberedBatch], answered: Collection[BatchName]) -> Mapping[BatchName, BatchName]:
+def original_batch_ids(batches: Collection[NumberedBatch], answered: Collection[BatchName]) -> Mapping[BatchName, BatchName]:
     """Map each batch that was resent under a new producer epoch to its original producer ID, epoch and sequence number.
 
     :param answered: the batches for which the producer has read a successful response. The producer would not resend these batches.

@@ -21,8 +21,8 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.ledger.dormant import DormantAttempts
-from kafkalab.analysis.ledger.renumbering import first_names
-from kafkalab.analysis.ledger.sent import DecodingAllowance, RecordPrint, Sent
+from kafkalab.analysis.ledger.renumbering import original_batch_ids
+from kafkalab.analysis.ledger.sent import DecodingAllowance, RecordFingerprint, Sent
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, ConnectionId
 
 ACTIVE_CONNECTIONS: Final = 64
@@ -30,7 +30,7 @@ ACTIVE_CONNECTIONS: Final = 64
 
 Older connections are searched only if they were involved in a failure or a retry.
 """
-SETTLED_PRINTS_MAX: Final = 20_000
+SETTLED_FINGERPRINTS_MAX: Final = 20_000
 """Old produce attempts are evicted once the number of stored record fingerprints exceeds this limit. Attempts that are still awaiting a
 retry are kept.
 """
@@ -125,7 +125,7 @@ class Retries:
 
         Eviction stops at the first attempt that is still awaiting a retry.
         """
-        if sum(len(sent.prints or ()) for sent in self._sent.values()) <= SETTLED_PRINTS_MAX:
+        if sum(len(sent.prints or ()) for sent in self._sent.values()) <= SETTLED_FINGERPRINTS_MAX:
             return []
         ordered = self._ordered()
         waiting = {record[0][0] for record in self._records if record[-1][0].has_failed}
@@ -200,7 +200,7 @@ class Retries:
                 if sent.has_failed:
                     records.append([(sent, 0)])
                 continue
-            found: list[tuple[RecordPrint, _Record]] = []
+            found: list[tuple[RecordFingerprint, _Record]] = []
             for index, fingerprint in enumerate(sent.prints):
                 if fingerprint is not None:
                     record = _pop_match(failed, fingerprint[0], sent)
@@ -230,7 +230,7 @@ def _restore_fingerprints(ordered: Sequence[Sent]) -> None:
     """Give every resend of an idempotent batch the fingerprint of the original batch, so that it is recognized as a retry."""
     batches = {sent: sent.numbered for sent in ordered if sent.numbered is not None and sent.prints != [None]}
     answered = {batch.name for sent, batch in batches.items() if sent.attempt.fate is BatchFate.ACKNOWLEDGED}
-    first = first_names(batches.values(), answered)
+    first = original_batch_ids(batches.values(), answered)
     for sent, batch in batches.items():
         sent.prints = [(first.get(batch.name, batch.name), 0)]
 

@@ -17,12 +17,12 @@ DECODED_PER_MS: Final = 20
 continuously.
 """
 ATTEMPT_BYTES: Final = 600
-PRINT_BYTES: Final = 280
-"""Estimated memory use. ``ATTEMPT_BYTES`` covers one produce attempt, excluding its batch. ``PRINT_BYTES`` covers one decoded record,
+FINGERPRINT_BYTES: Final = 280
+"""Estimated memory use. ``ATTEMPT_BYTES`` covers one produce attempt, excluding its batch. ``FINGERPRINT_BYTES`` covers one decoded record,
 including its share of a ``FailedRun``.
 """
 
-RecordPrint = tuple[Hashable, int]
+RecordFingerprint = tuple[Hashable, int]
 """The fingerprint used to recognize a resent record, as (identity, timestamp)."""
 
 
@@ -59,7 +59,7 @@ class Sent:
         self.records = header.record_count
         self.first_timestamp, self.last_timestamp = header.base_timestamp, max(header.base_timestamp, header.max_timestamp)
         self.is_idempotent = header.producer_id >= 0
-        self.prints: list[RecordPrint | None] | None = None
+        self.prints: list[RecordFingerprint | None] | None = None
         """The fingerprints of the batch's records. An idempotent batch has a single fingerprint for the whole batch. An entry is set to
         None once the record's outcome is final.
         """
@@ -71,7 +71,7 @@ class Sent:
 
     @property
     def size_bytes(self) -> int:
-        return ATTEMPT_BYTES + len(self.attempt.batch) + PRINT_BYTES * len(self.prints or ())
+        return ATTEMPT_BYTES + len(self.attempt.batch) + FINGERPRINT_BYTES * len(self.prints or ())
 
     def decode(self, allowance: DecodingAllowance) -> None:
         """Decode the batch into record fingerprints, if possible, and release the raw bytes."""

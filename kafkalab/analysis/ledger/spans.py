@@ -97,7 +97,7 @@ class Spans:
         if joined is not None:
             yield joined
 
-    def is_vague_at(self, offset: int) -> bool:
+    def is_approximate_at(self, offset: int) -> bool:
         """Whether the exact number of offsets below ``offset`` is unknown because spans have been merged."""
         at = bisect_right(self._ends, offset)
         return at < len(self) and self._starts[at] < offset and self._sizes[at] < self._ends[at] - self._starts[at]

@@ -169,7 +169,7 @@ class PartitionWrites:
 
     def _entries_of(self, stream: _Stream, excused: tuple[tuple[int, int], ...]) -> Iterator[LedgerEntry]:
         spans, cut = stream.spans, self._lineage.kept_end(stream.leader_epoch)
-        if spans.is_vague_at(cut):
+        if spans.is_approximate_at(cut):
             self.limits.add((stream.writer, "bounds"))
         if not stream.acks:
             whole = spans.whole

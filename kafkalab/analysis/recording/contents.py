@@ -35,7 +35,7 @@ values.
 """
 
 
-def may_quote_records(encoded_frames: bytes) -> bool:
+def may_contain_record_data(encoded_frames: bytes) -> bool:
     """Whether encoded telemetry frames may contain record contents that :func:`frame_without_contents` must remove.
 
     Most frames contain no record data and can be stored without being decoded.

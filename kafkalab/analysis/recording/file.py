@@ -20,7 +20,7 @@ import msgspec
 from kafkalab.analysis.recording.about import About
 from kafkalab.analysis.recording.blocks import BLOCK_BYTES_MAX, Block, BlockKind, OversizedBlock, make_block, read_blocks, write_block
 from kafkalab.analysis.recording.classes import Layouts, current_layouts
-from kafkalab.analysis.recording.contents import chunk_without_contents, frame_without_contents, may_quote_records
+from kafkalab.analysis.recording.contents import chunk_without_contents, frame_without_contents, may_contain_record_data
 from kafkalab.analysis.recording.frames import MALFORMED, TIME_MAX_MS, decode_frames, encode_frame, join_frames
 from kafkalab.analysis.recording.memory_budget import MemoryBudget
 from kafkalab.analysis.recording.recording import UNPACKED_BYTES_KEPT_MAX, Recording
@@ -49,7 +49,7 @@ _FIRST_LINE_BYTES_MAX: Final = 64
 if sys.platform == "win32":
     # No lock is needed on Windows, which does not allow an open file to be replaced.
 
-    def mark_as_written(file: IO[bytes], *, is_written: bool = True) -> None:
+    def set_write_lock(file: IO[bytes], *, is_written: bool = True) -> None:
         """Lock or unlock a file. The lock prevents other writers from replacing the file, and is released when the file is closed. Does
         nothing on Windows.
         """
@@ -60,7 +60,7 @@ if sys.platform == "win32":
 else:
     import fcntl
 
-    def mark_as_written(file: IO[bytes], *, is_written: bool = True) -> None:
+    def set_write_lock(file: IO[bytes], *, is_written: bool = True) -> None:
         """Lock or unlock a file. The lock prevents other writers from replacing the file, and is released when the file is closed. Does
         nothing on Windows.
         """
@@ -98,7 +98,7 @@ def path_of_part(path: Path, name: str) -> Path:
     return path.with_name(f"{path.stem}-{name}{path.suffix}")
 
 
-def opening_line(path: Path, at_s: float | None = None) -> str:
+def open_command_line(path: Path, at_s: float | None = None) -> str:
     """Return the command line that opens a recording and seeks to ``at_s`` seconds."""
     words = ["kafkalab", "open", str(path), *(() if at_s is None else ("--at", f"+{math.ceil(at_s * 1000) / 1000:.3f}"))]
     return subprocess.list2cmdline(words) if os.name == "nt" else shlex.join(words)
@@ -137,7 +137,7 @@ def check_writable(path: Path) -> None:
     :raises RecordingError: if the directory cannot be created or written to, or if the path exists and is neither a finished recording nor
         an empty file.
     """
-    with explained_writing(path):
+    with wrap_write_errors(path):
         if path.exists() and not (path.is_file() and (path.stat().st_size == 0 or is_recording(path))):
             raise RecordingError(translatable("{path} exists and is not a recording. Choose another name.").format(path=path))
         if _is_being_written(path):
@@ -154,7 +154,7 @@ def new_file(path: Path, about: About) -> Iterator[IO[bytes]]:
     :raises RecordingError: if writing fails.
     """
     check_writable(path)
-    with explained_writing(path), whole_file(path) as file:
+    with wrap_write_errors(path), whole_file(path) as file:
         file.write(FIRST_LINE)
         write_block(file, make_block(BlockKind.LAYOUTS, msgspec.msgpack.encode(current_layouts())))
         write_block(file, about_block(about))
@@ -162,7 +162,7 @@ def new_file(path: Path, about: About) -> Iterator[IO[bytes]]:
 
 
 @contextmanager
-def explained_writing(path: Path) -> Iterator[None]:
+def wrap_write_errors(path: Path) -> Iterator[None]:
     """Convert OS errors to a :class:`RecordingError` with a readable message."""
     try:
         yield
@@ -179,7 +179,7 @@ def about_block(about: About) -> Block:
 
 def storable(block: Block, layouts: Layouts | None, *, contents: bool) -> Block:
     """Convert a block of telemetry frames to this version's field layouts. Record contents are removed unless ``contents`` is true."""
-    if layouts is None and (contents or not may_quote_records(block.unpack())):
+    if layouts is None and (contents or not may_contain_record_data(block.unpack())):
         return block
     frames = decode_frames(block.unpack(), layouts, -math.inf, math.inf)
     encoded = [encode_frame(frame if contents else frame_without_contents(frame)) for frame in frames]

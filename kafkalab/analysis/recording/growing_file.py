@@ -15,10 +15,10 @@ from kafkalab.analysis.recording.file import (
     FIRST_LINE,
     about_block,
     check_writable,
-    explained_writing,
-    mark_as_written,
     new_file,
+    set_write_lock,
     storable,
+    wrap_write_errors,
     write_requests,
 )
 from kafkalab.analysis.recording.recording import SIZE_MB, UNPACKED_BYTES_KEPT_MAX
@@ -64,12 +64,12 @@ class GrowingFile:
     def set_about(self, about: About) -> None:
         """Replace the file's metadata."""
         self._about = about
-        with explained_writing(self._path):
+        with wrap_write_errors(self._path):
             write_block(self._file, about_block(about))
 
     def append(self, blocks: Iterable[Block], ring: RequestRing | None, now_ms: float) -> None:
         """Append telemetry frames and newly captured requests to the file, and flush it to the OS."""
-        with explained_writing(self._path):
+        with wrap_write_errors(self._path):
             for block in blocks:
                 block = storable(block, None, contents=self._about.has_contents)
                 write_block(self._file, block)
@@ -91,7 +91,7 @@ class GrowingFile:
     def save_copy(self, path: Path, ring: RequestRing) -> None:
         """Save a complete copy that includes the pending requests. If this fails, the original file remains usable."""
         check_writable(path)
-        with explained_writing(path), whole_file(path) as copy:
+        with wrap_write_errors(path), whole_file(path) as copy:
             self._file.flush()
             with self._path.open("rb") as original:
                 shutil.copyfileobj(original, copy)
@@ -103,10 +103,10 @@ class GrowingFile:
         if ring is not None:
             self.catch_up(ring)
             self._write_requests(StoredRequests(still_waiting(ring.read(self._cursor)), {}, 0))
-        with explained_writing(self._path):
+        with wrap_write_errors(self._path):
             write_block(self._file, make_block(BlockKind.END, b""))
             # Unlock explicitly, because a forked child process would otherwise keep holding the lock.
-            mark_as_written(self._file, is_written=False)
+            set_write_lock(self._file, is_written=False)
             self._file.close()
 
     def abandon(self) -> None:
@@ -115,9 +115,9 @@ class GrowingFile:
             self._file.close()
 
     def _opened(self) -> IO[bytes]:
-        with explained_writing(self._path):
+        with wrap_write_errors(self._path):
             file = self._path.open("a+b")
-        mark_as_written(file)
+        set_write_lock(file)
         return file
 
     def _fraction_of_limit(self, block: Block) -> float:
@@ -135,7 +135,7 @@ class GrowingFile:
         self._budget_bytes -= self._write_requests(StoredRequests([chunk for _, _, chunk in taken], update.topic_names, rows_in(left)))
 
     def _write_requests(self, requests: StoredRequests) -> int:
-        with explained_writing(self._path):
+        with wrap_write_errors(self._path):
             size_bytes = write_requests(self._file, requests, contents=self._about.has_contents)
         self._requests_bytes += size_bytes
         return size_bytes
@@ -147,7 +147,7 @@ class GrowingFile:
         is_dropping = self._history_share > history_kept
         topic_names: dict[uuid.UUID, str] = {}
         left_out = 0
-        mark_as_written(self._file, is_written=False)
+        set_write_lock(self._file, is_written=False)
         # Windows cannot replace an open file, so the old file is closed first.
         with new_file(self._path, self._about) as shorter, self._file as longer:
             longer.seek(len(FIRST_LINE))

@@ -12,7 +12,7 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.ledger import LedgerEntry
 
-STAMPS_APART_MS: Final = 1_000.0
+TIMESTAMP_TOLERANCE_MS: Final = 1_000.0
 """The tolerance for matching timestamps. The ledger and the capture record their times at different points in the request path."""
 
 
@@ -65,7 +65,7 @@ def appends_of(rows: Iterable[Row], entry: LedgerEntry) -> Iterator[tuple[Row, P
 def _writes(
     rows: Iterable[Row], node_id: int, application: str, client_id: str, key: tuple[str, int], first_ms: float, last_ms: float
 ) -> Iterator[tuple[Row, PartitionFacts]]:
-    since_ms, until_ms = first_ms - STAMPS_APART_MS, last_ms + STAMPS_APART_MS
+    since_ms, until_ms = first_ms - TIMESTAMP_TOLERANCE_MS, last_ms + TIMESTAMP_TOLERANCE_MS
     for row in rows:
         is_own = (row.api_key, row.node_id, row.client_id) == (ApiKey.PRODUCE, node_id, client_id) and application in ("", row.application)
         if is_own and row.at_ms <= until_ms and row.at_ms + (row.latency_ms or 0.0) >= since_ms and key[0] in row.topics:

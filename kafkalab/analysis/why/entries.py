@@ -13,7 +13,7 @@ from kafkalab.analysis.requests.sent_records import ProduceMark
 from kafkalab.analysis.why.chain import ChainStep, Thing
 from kafkalab.analysis.why.errors import trace_removal
 from kafkalab.analysis.why.faults import CLIENTS, absences, link_faults
-from kafkalab.analysis.why.tracer import ONE_COMMIT_MS, Tracer
+from kafkalab.analysis.why.tracer import SAME_COMMIT_TOLERANCE_MS, Tracer
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.identity import is_default_client_id
 from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
@@ -110,7 +110,7 @@ class _EntryChainBuilder:
             self._trace_restart()
         elections = [
             change
-            for change in tracer.changes(entry.topic, entry.partition, new.at_ms + ONE_COMMIT_MS)
+            for change in tracer.changes(entry.topic, entry.partition, new.at_ms + SAME_COMMIT_TOLERANCE_MS)
             if old.leader_epoch < change.new_leader_epoch <= new.leader_epoch and change.old_leader != change.new_leader
         ]
         if not tracer.trace(*reversed(elections)) and new.node_id != old.node_id:
@@ -205,13 +205,13 @@ class _EntryChainBuilder:
 
         # Widen the search window, because the ledger and the fault rule timestamp a request independently. Then adjust the rule's timestamp
         # so that it sorts before the failure and, if the rule affects the response, after the append.
-        hits = history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms + ONE_COMMIT_MS, is_cause)
+        hits = history.find(RuleHit, span[0] - SAME_COMMIT_TOLERANCE_MS, failed_ms + SAME_COMMIT_TOLERANCE_MS, is_cause)
         causes: list[ev.Event] = [
             replace(hit, at_ms=span[0] if hit.applied.effect in (Effect.DROP_RESPONSE, Effect.ERROR) else min(hit.at_ms, failed_ms))
             for hit in sorted(hits, key=lambda hit: abs(hit.at_ms - span[0]))[:1]
         ]
         if not causes and not entry.error:
-            causes += absences(history, attempt.node_id, span[0], failed_ms + ONE_COMMIT_MS)
+            causes += absences(history, attempt.node_id, span[0], failed_ms + SAME_COMMIT_TOLERANCE_MS)
             causes += link_faults(history, attempt.node_id, [CLIENTS], *span)
         if not causes:
             causes += self._delaying_events(attempt.node_id, *span)
@@ -229,7 +229,9 @@ class _EntryChainBuilder:
         entry, history = self._entry, self._history
         changes = self._tracer.changes(entry.topic, entry.partition)
         found: list[ev.Event] = [
-            change for change in changes if entry.error and since_ms - ONE_COMMIT_MS <= change.at_ms <= until_ms + ONE_COMMIT_MS
+            change
+            for change in changes
+            if entry.error and since_ms - SAME_COMMIT_TOLERANCE_MS <= change.at_ms <= until_ms + SAME_COMMIT_TOLERANCE_MS
         ]
         if entry.acks < 0:
             isr = next((change.new_isr for change in changes if change.at_ms <= since_ms), changes[-1].old_isr if changes else ())
@@ -262,7 +264,7 @@ class _EntryChainBuilder:
         say, entry = self._say, self._entry
         self._add_last_fetch()
         if entry.cause == "deleted":
-            trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + ONE_COMMIT_MS)
+            trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + SAME_COMMIT_TOLERANCE_MS)
             text = say.tr("the log start offset advanced past these records")
         elif entry.start_offset < entry.other.offset and self._tracer.trace(self._truncating_election()):
             text = say.tr("these records reused the offsets of lost records, and the group had already read past those offsets")
@@ -307,6 +309,6 @@ class _EntryChainBuilder:
 
         # If entry.step is the commit that reset the offsets, the OffsetsReset event may have a slightly later timestamp. If it is a fetch,
         # only an earlier reset can be the cause.
-        until_ms = entry.step.at_ms + (ONE_COMMIT_MS if entry.cause == "commit" else 0)
+        until_ms = entry.step.at_ms + (SAME_COMMIT_TOLERANCE_MS if entry.cause == "commit" else 0)
         resets = self._history.find(ev.OffsetsReset, entry.other.at_ms, until_ms, moves_partition)
         return self._tracer.trace(min(resets, key=lambda event: abs(event.at_ms - entry.step.at_ms), default=None))

@@ -8,7 +8,7 @@ from __future__ import annotations
 from math import inf
 from typing import Final
 
-from kafkalab.analysis.why.tracer import ONE_COMMIT_MS, Tracer
+from kafkalab.analysis.why.tracer import SAME_COMMIT_TOLERANCE_MS, Tracer
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.requests import RULE_NUMBER, GivenError
@@ -50,7 +50,7 @@ def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
         epochs = [epoch for name in ("leader_epoch", "sent_leader_epoch") if isinstance(epoch := numbers.get(name), int)]
         # Also look for a slightly later election, because a broker may act on an election result before the controller has timestamped the
         # election event.
-        late = tracer.election(topic, partition, at_ms + ONE_COMMIT_MS)
+        late = tracer.election(topic, partition, at_ms + SAME_COMMIT_TOLERANCE_MS)
         is_known = late is not None and error in _OF_LEADERS and late.new_leader_epoch <= max(epochs, default=-1)
         if not tracer.trace(late if is_known else tracer.election(topic, partition, at_ms)):
             tracer.missing(at_ms, tracer.say.tr("No earlier leader change was recorded for this partition."))

@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
 from kafkalab.engine.telemetry.voice import Voice
 
-ONE_COMMIT_MS: Final = 1_000.0
+SAME_COMMIT_TOLERANCE_MS: Final = 1_000.0
 """The maximum difference between the timestamps of events from the same controller commit. Each event is timestamped separately, so the
 times can differ on a busy machine.
 """
@@ -190,7 +190,9 @@ class Tracer:
         history, broker_id = self.history, fenced.broker_id
         back = history.latest(ev.BrokerUnfenced, fenced.at_ms - 1, lambda event: event.broker_id == broker_id)
         since_ms = -inf if back is None else back.at_ms
-        ends = history.find(zk.ZkSessionEnded, since_ms, fenced.at_ms + ONE_COMMIT_MS, lambda event: event.broker_id == broker_id)
+        ends = history.find(
+            zk.ZkSessionEnded, since_ms, fenced.at_ms + SAME_COMMIT_TOLERANCE_MS, lambda event: event.broker_id == broker_id
+        )
         return next((end for end in ends if end.ephemerals), None)
 
     def _ensemble_leader_elected(self, event: zk.EnsembleLeaderElected) -> None:
@@ -256,7 +258,7 @@ class Tracer:
         is_election = event.old_leader != event.new_leader
         replaced = {event.old_leader} - {-1} if is_election and event.election != "preferred" else set()
         for broker_id in sorted({*event.old_isr} - {*event.new_isr} | replaced):
-            near = history.find(ev.BrokerFenced, at_ms - ONE_COMMIT_MS, at_ms + ONE_COMMIT_MS)
+            near = history.find(ev.BrokerFenced, at_ms - SAME_COMMIT_TOLERANCE_MS, at_ms + SAME_COMMIT_TOLERANCE_MS)
             if not self.trace(*(other for other in near if (other.broker_id, other.node_id) == (broker_id, event.node_id))):
                 # The event already states its cause (a shutdown, a reassignment or follower lag), so do not report the cause as unknown.
                 self.trace(*obstacles(history, broker_id, [event.old_leader], at_ms, at_ms))
@@ -272,7 +274,10 @@ class Tracer:
             elif leaderless is not None:
                 self.tell(
                     *history.find(
-                        ev.BrokerUnfenced, leaderless.at_ms, at_ms + ONE_COMMIT_MS, lambda other: other.broker_id == event.new_leader
+                        ev.BrokerUnfenced,
+                        leaderless.at_ms,
+                        at_ms + SAME_COMMIT_TOLERANCE_MS,
+                        lambda other: other.broker_id == event.new_leader,
                     )[:1]
                 )
         if event.new_leader not in event.old_isr:
@@ -286,7 +291,7 @@ class Tracer:
         """Add the start and completion events of a group's rebalances within a time range. Return whether any were found."""
         history = self.history
         # Search slightly past the end of the range, because a group's state change is reported just after the corresponding rebalance step.
-        states = history.find(ev.GroupStateChanged, since_ms, until_ms + ONE_COMMIT_MS, lambda event: event.group_id == group_id)
+        states = history.find(ev.GroupStateChanged, since_ms, until_ms + SAME_COMMIT_TOLERANCE_MS, lambda event: event.group_id == group_id)
         late = [change for change in states if change.at_ms > until_ms]
         states = states[: len(states) - len(late)]
         if late and (not states or states[-1].new_state not in _SETTLED):

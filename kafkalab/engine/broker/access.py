@@ -117,7 +117,7 @@ class Access:
         ]
         self.refuse(request, field, refused, ERRORS[resource_type], message)
 
-    def sift_topics(self, request: Any, operation: AclOperation, *, message: str | None = None) -> None:
+    def deny_unauthorized_topics(self, request: Any, operation: AclOperation, *, message: str | None = None) -> None:
         """Apply :meth:`sift` to the request's ``topics`` field."""
         self.sift(request, "topics", operation, ResourceType.TOPIC, self.topic_name, message=message)
 
@@ -198,4 +198,4 @@ def on_group(operation: AclOperation) -> Rule:
 
 def on_topics(operation: AclOperation, *, message: str | None = None) -> Rule:
     """Return an authorization rule that requires permission for ``operation`` on each topic in the request."""
-    return lambda access, request: access.sift_topics(request, operation, message=message)
+    return lambda access, request: access.deny_unauthorized_topics(request, operation, message=message)

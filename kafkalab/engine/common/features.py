@@ -26,7 +26,7 @@ SUPPORTED_FEATURES: Final[Mapping[str, tuple[int, int]]] = MappingProxyType(
     }
 )
 """The minimum and maximum supported level of each feature."""
-FINALIZED_AT_FIRST: Final[Mapping[str, int]] = MappingProxyType(
+INITIAL_FEATURE_LEVELS: Final[Mapping[str, int]] = MappingProxyType(
     {
         "eligible.leader.replicas.version": 1,
         "group.version": 1,
@@ -81,8 +81,8 @@ def levels_to_raise(levels: Mapping[str, int]) -> dict[str, int]:
 
     metadata.version comes first, because other features depend on it.
     """
-    names = sorted(FINALIZED_AT_FIRST, key=lambda name: name != METADATA_VERSION_FEATURE)
-    return {name: FINALIZED_AT_FIRST[name] for name in names if levels.get(name, 0) < FINALIZED_AT_FIRST[name]}
+    names = sorted(INITIAL_FEATURE_LEVELS, key=lambda name: name != METADATA_VERSION_FEATURE)
+    return {name: INITIAL_FEATURE_LEVELS[name] for name in names if levels.get(name, 0) < INITIAL_FEATURE_LEVELS[name]}
 
 
 def level_text(feature: str, level: int) -> str:

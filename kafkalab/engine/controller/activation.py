@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.features import FINALIZED_AT_FIRST, KRAFT_VERSION_FEATURE
+from kafkalab.engine.common.features import INITIAL_FEATURE_LEVELS, KRAFT_VERSION_FEATURE
 from kafkalab.engine.controller.elections import ELR_FEATURE, MIN_ISR
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataImage
 from kafkalab.engine.protocol.metadata_records import (
@@ -31,7 +31,7 @@ TRANSACTIONS_SINCE: Final = 13
 """The first metadata.version that supports metadata transactions."""
 
 
-def feature_records(levels: Mapping[str, int] = FINALIZED_AT_FIRST) -> list[MetadataRecord]:
+def feature_records(levels: Mapping[str, int] = INITIAL_FEATURE_LEVELS) -> list[MetadataRecord]:
     """Build the records that finalize feature levels. metadata.version comes first, followed by the other features in name order.
     kraft.version is omitted because the Raft layer writes it.
     """

@@ -249,7 +249,7 @@ class PartitionElections:
         records: list[PartitionChangeRecord] = []
         for topic in topics:
             for partition_id, partition in topic.partitions.items():
-                if is_called_for(election, partition):
+                if is_election_needed(election, partition):
                     record = self.change(topic, partition_id, election=election)
                     if record is not None:
                         records.append(record)
@@ -269,7 +269,7 @@ class PartitionElections:
         return ((topic, partition_id, topic.partitions[partition_id]) for topic, partition_id in found)
 
 
-def is_called_for(election: Election, partition: PartitionRegistration) -> bool:
+def is_election_needed(election: Election, partition: PartitionRegistration) -> bool:
     """Whether an election is needed. A preferred election is needed if the preferred replica is not the leader. Other election types are
     needed only if the partition has no leader.
     """

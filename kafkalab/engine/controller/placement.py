@@ -87,11 +87,11 @@ class _Stripes:
             else:
                 replicas.append(broker_id)
         # Skip the first replica's rack this time, so that the second replica is placed in a different rack.
-        passed_over = False
+        has_skipped_leader_rack = False
         rack_index = self._start
         while len(replicas) < replication_factor:
-            if rack_index == leader_rack and not passed_over:
-                passed_over = True
+            if rack_index == leader_rack and not has_skipped_leader_rack:
+                has_skipped_leader_rack = True
             elif (broker_id := self._racks[rack_index].next(self._round)) is not None:
                 replicas.append(broker_id)
             rack_index = (rack_index + 1) % rack_count

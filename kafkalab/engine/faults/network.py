@@ -79,7 +79,7 @@ class LinkFault:
             return self.delay_ms
         return max(0.0, self.delay_ms + chance.uniform(-self.jitter_ms, self.jitter_ms))
 
-    def resending_ms(self, chance: Chance, first_ms: float = RETRANSMIT_FIRST_MS) -> float | None:
+    def retransmission_delay_ms(self, chance: Chance, first_ms: float = RETRANSMIT_FIRST_MS) -> float | None:
         """Return the delay that retransmissions add to a chunk, or None if the retransmission limit is exceeded."""
         waited_ms, wait_ms = 0.0, first_ms
         for _ in range(RETRANSMITS_MAX + 1):
@@ -90,7 +90,7 @@ class LinkFault:
         return None
 
 
-def giving_up_ms() -> float:
+def retransmission_timeout_ms() -> float:
     """How long TCP retransmits before it closes the connection."""
     return sum(min(RETRANSMIT_FIRST_MS * 2.0**turn, RETRANSMIT_MAX_MS) for turn in range(RETRANSMITS_MAX + 1))
 
@@ -178,9 +178,9 @@ class LinkQueue:
                 self._line_free_ms = max(self._line_free_ms, now_ms) + size / fault.bytes_per_second * 1000
                 due_ms = self._line_free_ms
             due_ms += fault.late_ms(self._chance)
-            resent_ms = fault.resending_ms(self._chance) if fault.loss else 0.0
+            resent_ms = fault.retransmission_delay_ms(self._chance) if fault.loss else 0.0
             if resent_ms is None:
-                resent_ms, item = giving_up_ms(), GIVEN_UP
+                resent_ms, item = retransmission_timeout_ms(), GIVEN_UP
             due_ms += resent_ms
         # TCP preserves ordering, so an item never arrives before an earlier item on the same connection.
         self._last_due_ms = due_ms = max(due_ms, self._last_due_ms)

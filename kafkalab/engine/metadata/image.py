@@ -77,7 +77,7 @@ __all__ = [
     "TopicImage",
 ]
 
-COMPARED_AT_A_TIME: Final = 256
+PARTITIONS_PER_STEP: Final = 256
 """The number of partitions to compare per step when diffing two metadata images."""
 _NO_CONFIGS: Final[Mapping[str, str]] = MappingProxyType({})
 # The known config names for each resource type. Brokers are not listed, because plugins and listeners can define additional broker configs.
@@ -485,7 +485,7 @@ class MetadataImage:
                     if ours is not None:
                         changed.append((ours, partition_id, partition))
                 compared += 1
-                if compared == COMPARED_AT_A_TIME:
+                if compared == PARTITIONS_PER_STEP:
                     yield compared
                     compared = 0
         yield compared

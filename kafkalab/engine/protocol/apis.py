@@ -192,7 +192,7 @@ _HANDLED_BEFORE_FORWARDING: Final = frozenset(
 PUSHED: Final = (ApiKey.LEADER_AND_ISR, ApiKey.STOP_REPLICA, ApiKey.UPDATE_METADATA)
 """The requests that the controller sends to brokers in ZooKeeper mode."""
 ONLY_ON_ZOOKEEPER: Final = (*PUSHED, ApiKey.CONTROLLED_SHUTDOWN)
-TO_ELECTED_BROKER: Final = (ApiKey.CONTROLLED_SHUTDOWN, ApiKey.ALTER_PARTITION, ApiKey.ENVELOPE, ApiKey.ALLOCATE_PRODUCER_IDS)
+TO_ZK_CONTROLLER: Final = (ApiKey.CONTROLLED_SHUTDOWN, ApiKey.ALTER_PARTITION, ApiKey.ENVELOPE, ApiKey.ALLOCATE_PRODUCER_IDS)
 """The requests that brokers in ZooKeeper mode send to the broker that is acting as the controller."""
 TO_SHARE_COORDINATOR: Final = tuple(key for key in _TABLE if "SHARE_GROUP_STATE" in key.name)
 """The requests that partition leaders and group coordinators send to a share coordinator."""
@@ -262,5 +262,5 @@ def served(*, on_controller: bool) -> list[ApiSpec]:
 def served_on_zookeeper() -> list[ApiSpec]:
     """The APIs that a broker serves in ZooKeeper mode, ordered by key."""
     return [
-        spec for key, spec in API_SPECS.items() if key in (*PUSHED, *TO_ELECTED_BROKER) or (spec.on_broker and key not in _ONLY_WITH_KRAFT)
+        spec for key, spec in API_SPECS.items() if key in (*PUSHED, *TO_ZK_CONTROLLER) or (spec.on_broker and key not in _ONLY_WITH_KRAFT)
     ]

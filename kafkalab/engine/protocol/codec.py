@@ -18,7 +18,7 @@ from typing import Any, Final, Protocol
 
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.compiler import Reader, Writer, compile_reader, compile_writer, read_with, write_with
-from kafkalab.engine.protocol.known_keys import refusing_unknown_keys
+from kafkalab.engine.protocol.known_keys import rejecting_unknown_keys
 from kafkalab.engine.protocol.layout import Layout, Schema, layout_of_schema, with_record_views
 from kafkalab.engine.protocol.primitives import DecodeError, bad_length, skip_tags
 from kafkalab.engine.protocol.schemas import request_schema, response_schema
@@ -107,7 +107,7 @@ def _zero_copy_response_reader(api_key: int, version: int) -> Reader:
 
 def _writer(schema_of: Callable[[int, int], Schema], api_key: int, version: int) -> Writer:
     write = compile_writer(layout_of_schema(schema_of(api_key, version)))
-    return refusing_unknown_keys(write, schema_of, api_key, version) if _key_checks else write
+    return rejecting_unknown_keys(write, schema_of, api_key, version) if _key_checks else write
 
 
 @cache

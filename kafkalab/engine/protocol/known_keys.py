@@ -47,7 +47,7 @@ class _KeyChecker:
             self._nested[key] = _KeyChecker(self._field_at, path), declared.is_array
 
 
-def refusing_unknown_keys(write: Writer, schema_of: Callable[[int, int], Schema], api_key: int, version: int) -> Writer:
+def rejecting_unknown_keys(write: Writer, schema_of: Callable[[int, int], Schema], api_key: int, version: int) -> Writer:
     """Wrap a message encoder so that an unknown field name raises :class:`UnknownKey` before anything is written."""
     spec = API_SPECS[api_key]
 

@@ -92,6 +92,4 @@ CHANGES: Final[Mapping[str, Mapping[str, tuple[int, int]]]] = {
     "StreamsGroupTopologyDescriptionUpdate": {"4.4": (0, 0)},
     "UnregisterController": {"4.4": (0, 0)},
 }
-"""For each API, lists the releases in which the range of supported versions changed. The range (0, -1) means that the API is not
-supported.
-"""
+"""For each API, the releases that changed its version range. The range (0, -1) means unsupported."""

@@ -19,13 +19,13 @@ def describe_quorum(
     quorum: QuorumState, request: DescribeQuorumRequest, *, log_end_offset: int, clock: Clock
 ) -> DescribeQuorumResponse.Body:
     """Handle DescribeQuorum, which only the leader can serve. Voters' directory ids are included only if the log contains them."""
-    if not messages.is_for_the_log(request):
+    if not messages.targets_metadata_partition(request):
         return _unknown_partition_response(request)
     state, local = quorum.state, quorum.local_key
     if not isinstance(state, LeaderState):
         return messages.describe_quorum_response(Errors.NOT_LEADER_OR_FOLLOWER, leader_id=state.leader_id, epoch=state.epoch)
     wall_ms = clock.wall_ms()
-    state.forget_silent_observers(clock.now_ms())
+    state.expire_inactive_observers(clock.now_ms())
     own_voter = quorum.voters.get(local.id) if state.is_voter else None
     own: DescribeQuorumResponse.CurrentVoter.Body = {
         "replica_id": local.id,

@@ -65,7 +65,7 @@ class ElectionRequests:
             return Errors.BROKER_NOT_AVAILABLE
         if messages.is_foreign(request, self._cluster_id):
             return Errors.INCONSISTENT_CLUSTER_ID
-        return Errors.NONE if messages.is_for_the_log(request) else Errors.INVALID_REQUEST
+        return Errors.NONE if messages.targets_metadata_partition(request) else Errors.INVALID_REQUEST
 
     def _partition(self, error: Errors) -> BeginQuorumEpochResponse.Partition.Body:
         state = self._quorum.state

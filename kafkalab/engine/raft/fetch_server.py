@@ -18,7 +18,7 @@ from kafkalab.engine.raft.metadata_log import divergence
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
-from kafkalab.engine.raft.states import LeaderState, leader_refusal
+from kafkalab.engine.raft.states import LeaderState, leader_request_error
 from kafkalab.engine.raft.voters import VoterKey
 
 if TYPE_CHECKING:
@@ -59,7 +59,7 @@ class FetchServer:
             respond(self._answer(error))
             return
         assert isinstance(state, LeaderState), "other states are refused above"
-        snapshot_id = self._log.snapshot_instead_of(partition.fetch_offset, partition.last_fetched_epoch)
+        snapshot_id = self._log.snapshot_for_fetch(partition.fetch_offset, partition.last_fetched_epoch)
         if snapshot_id is not None:
             respond(self._answer(Errors.NONE, snapshot_id=snapshot_id))
             return
@@ -92,7 +92,7 @@ class FetchServer:
         epoch = partition.current_leader_epoch
         if request.max_wait < 0 or partition.fetch_offset < 0 or epoch < 0 or not 0 <= partition.last_fetched_epoch <= epoch:
             return Errors.INVALID_REQUEST
-        return leader_refusal(self._quorum.state, epoch, is_serving=self._quorum.is_serving)
+        return leader_request_error(self._quorum.state, epoch, is_serving=self._quorum.is_serving)
 
     def _update_progress(self, state: LeaderState, request: FetchRequest, partition: FetchRequest.Partition) -> bool:
         """Record a replica's fetch offset. Return True if the replica is a voter and its offset has advanced."""
@@ -139,7 +139,7 @@ class FetchServer:
         """Complete the waiting fetches that are now ready."""
         self._waiting.release(self._response_if_ready)
 
-    def refuse_waiting(self) -> None:
+    def fail_delayed_fetches(self) -> None:
         """Fail all waiting fetches after losing leadership, so that the followers look for the new leader."""
         for fetch in self._waiting.clear():
             fetch.respond(self._answer(Errors.NOT_LEADER_OR_FOLLOWER))

@@ -28,7 +28,7 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import FollowerState
 from kafkalab.engine.raft.voter_history import VoterHistory
-from kafkalab.engine.record.batch import before_epoch_after, iter_headers
+from kafkalab.engine.record.batch import batches_up_to_epoch, iter_headers
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
@@ -44,7 +44,7 @@ SILENT_LEADER_FETCH_EVERY: Final = 12
 """Used instead of ``LEADER_FETCH_EVERY`` after a fetch from the leader has timed out. An unresponsive leader is retried less often, because
 each timeout wastes about as much time as a leader election takes.
 """
-TIMED_OUT_SHARE: Final = 0.9
+TIMED_OUT_FRACTION: Final = 0.9
 """A failed request counts as timed out if at least this fraction of its timeout has elapsed. A faster failure means that the connection was
 refused or broken, in which case the remote node may be back soon.
 """
@@ -164,7 +164,7 @@ class Fetcher:
             if response is not None:
                 if target == self._silent_id:
                     self._silent_id = -1
-            elif self._clock.now_ms() - sent_ms >= self._config.request_timeout_ms * TIMED_OUT_SHARE:
+            elif self._clock.now_ms() - sent_ms >= self._config.request_timeout_ms * TIMED_OUT_FRACTION:
                 self._silent_id = target
             self._handle_response(response, generation)
 
@@ -258,7 +258,7 @@ class Fetcher:
         try:
             # Drop batches from a later epoch, because they were written by a different leader after the fetch request was sent
             # (KAFKA-18723).
-            data = bytes(before_epoch_after(partition.records, self._quorum.epoch))
+            data = bytes(batches_up_to_epoch(partition.records, self._quorum.epoch))
             self._check_contiguous(data)
             self._log.append_as_follower(data)
         except ApiError as error:

@@ -38,7 +38,7 @@ def is_foreign(request: _HasClusterId, cluster_id: str | None) -> bool:
     return request.cluster_id is not None and cluster_id is not None and request.cluster_id != cluster_id
 
 
-def is_for_the_log(request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest | DescribeQuorumRequest) -> bool:
+def targets_metadata_partition(request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest | DescribeQuorumRequest) -> bool:
     """Whether the metadata partition is the only partition in the request."""
     if len(request.topics) != 1:
         return False

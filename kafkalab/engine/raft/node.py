@@ -379,7 +379,7 @@ class RaftNode:
         self._stop_state()
         self._reporter.state_changed(old, new, cause)
         if isinstance(old, LeaderState):
-            self._fetch_server.refuse_waiting()
+            self._fetch_server.fail_delayed_fetches()
             self._feed.fail_waiting()
             self._changes.end()
             if old.is_announced:

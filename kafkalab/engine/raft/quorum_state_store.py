@@ -129,7 +129,7 @@ class FileQuorumStateStore:
         self._directory = directory
         self._path = directory / QUORUM_STATE_FILE
         self._voters = tuple(voters)
-        self._is_directory_certain = False
+        self._is_directory_synced = False
 
     def read(self) -> ElectionState | None:
         try:
@@ -151,10 +151,10 @@ class FileQuorumStateStore:
         try:
             self._storage.make_dirs(self._directory)
             self._storage.replace(self._path, encode_quorum_state(state, self._voters).encode())
-            if not self._is_directory_certain:
+            if not self._is_directory_synced:
                 # Sync the parent directory too. The first vote can be written before the log's first flush, so the log's directory may not
                 # be durable yet.
                 self._storage.sync_dir(self._directory.parent)
-                self._is_directory_certain = True
+                self._is_directory_synced = True
         except OSError as error:
             raise StorageError(f"{self._path} cannot be written: {error.strerror or error}") from error

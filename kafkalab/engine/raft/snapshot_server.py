@@ -12,7 +12,7 @@ from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
-from kafkalab.engine.raft.states import LeaderState, leader_refusal
+from kafkalab.engine.raft.states import LeaderState, leader_request_error
 from kafkalab.engine.raft.voters import VoterKey
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ class SnapshotServer:
                     }
                 ],
             }
-        error = leader_refusal(self._quorum.state, partition.current_leader_epoch, is_serving=self._quorum.is_serving)
+        error = leader_request_error(self._quorum.state, partition.current_leader_epoch, is_serving=self._quorum.is_serving)
         if error is not Errors.NONE:
             return self._answer(error)
         state = self._quorum.state

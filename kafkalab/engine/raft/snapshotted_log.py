@@ -164,7 +164,7 @@ class SnapshottedLog:
         latest = self.latest_snapshot_id
         return None if latest is None or self._snapshots is None else SnapshotReader(self._snapshots, latest)
 
-    def snapshot_instead_of(self, offset: int, last_fetched_epoch: int) -> SnapshotId | None:
+    def snapshot_for_fetch(self, offset: int, last_fetched_epoch: int) -> SnapshotId | None:
         """Return the snapshot that a follower at ``offset`` must download first, or None if the follower can fetch directly from the log.
 
         ``last_fetched_epoch`` is the epoch of the follower's last record.

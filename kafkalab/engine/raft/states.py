@@ -51,7 +51,7 @@ VALID_NEXT: Final[Mapping[RaftState, frozenset[RaftState]]] = MappingProxyType(
 OBSERVER_STATES: Final = frozenset({RaftState.UNATTACHED, RaftState.FOLLOWER})
 
 
-def leader_refusal(state: State, epoch: int, *, is_serving: bool) -> Errors:
+def leader_request_error(state: State, epoch: int, *, is_serving: bool) -> Errors:
     """Return the error for a request addressed to the leader of ``epoch``, or NONE if this member can serve the request."""
     if epoch < state.epoch:
         return Errors.FENCED_LEADER_EPOCH
@@ -408,7 +408,7 @@ class LeaderState(State):
         """Return the progress of a voter or observer. Return None for a new observer if the observer limit has been reached."""
         progress = self.voter(key) or self.observers.get(key)
         if progress is None and key.id >= 0 and key.id != self._local_key.id:
-            self.forget_silent_observers(now_ms)
+            self.expire_inactive_observers(now_ms)
             if len(self.observers) < OBSERVERS_MAX:
                 progress = self.observers[key] = ReplicaProgress(now_ms)
         return progress
@@ -420,7 +420,7 @@ class LeaderState(State):
         progress = self.observers.get(key)
         return progress is not None and progress.last_caught_up_wall_ms > 0 and progress.last_fetch_ms > now_ms - CAUGHT_UP_WITHIN_MS
 
-    def forget_silent_observers(self, now_ms: float) -> None:
+    def expire_inactive_observers(self, now_ms: float) -> None:
         """Remove observers that have not fetched for five minutes."""
         oldest_ms = now_ms - OBSERVER_FORGOTTEN_AFTER_MS
         for key in [key for key, progress in self.observers.items() if progress.last_fetch_ms < oldest_ms]:

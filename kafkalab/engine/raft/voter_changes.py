@@ -27,7 +27,7 @@ from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.leader_log import LeaderLog
 from kafkalab.engine.raft.messages import is_foreign
 from kafkalab.engine.raft.quorum_state import QuorumState
-from kafkalab.engine.raft.states import LeaderState, leader_refusal
+from kafkalab.engine.raft.states import LeaderState, leader_request_error
 from kafkalab.engine.raft.voter_history import BOOTSTRAP_OFFSET, VoterHistory, voters_value
 from kafkalab.engine.raft.voters import Address, Voter, VoterKey, VoterSet
 from kafkalab.engine.record.control import ControlType
@@ -219,7 +219,7 @@ class VoterChanges:
         if is_foreign(request, self._cluster_id):
             return self._update_response(Errors.INCONSISTENT_CLUSTER_ID)
         state = self._quorum.state
-        error = leader_refusal(state, request.current_leader_epoch, is_serving=self._quorum.is_serving)
+        error = leader_request_error(state, request.current_leader_epoch, is_serving=self._quorum.is_serving)
         if error is not Errors.NONE:
             return self._update_response(error)
         assert isinstance(state, LeaderState), "other states are refused above"
@@ -295,7 +295,7 @@ class VoterChanges:
             message = f'The given id "{request.cluster_id}" doesn\'t match the cluster id "{self._cluster_id}"'
             respond(messages.voter_response(Errors.INCONSISTENT_CLUSTER_ID, message))
             return None
-        error = leader_refusal(state, state.epoch, is_serving=self._quorum.is_serving)
+        error = leader_request_error(state, state.epoch, is_serving=self._quorum.is_serving)
         if error is not Errors.NONE:
             respond(messages.voter_response(error))
             return None

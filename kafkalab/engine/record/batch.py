@@ -157,7 +157,7 @@ def iter_headers(buf: Buffer) -> Iterator[tuple[int, BatchHeader]]:
         pos += size
 
 
-def before_epoch_after(buf: bytes | memoryview, leader_epoch: int) -> bytes | memoryview:
+def batches_up_to_epoch(buf: bytes | memoryview, leader_epoch: int) -> bytes | memoryview:
     """Return ``buf`` up to, but not including, the first batch with an epoch above ``leader_epoch``. Usually this is the whole buffer."""
     pos, end = 0, len(buf)
     while pos + HEADER_BYTES <= end:

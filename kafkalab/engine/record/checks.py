@@ -322,7 +322,7 @@ def check_pieces(
                 )[1]
             reader.skip(end - start)
             left = still_left
-        elif len(reader.data) - start >= PIECE_BYTES or not reader.read_on():
+        elif len(reader.data) - start >= PIECE_BYTES or not reader.read_next_chunk():
             # The next record is either larger than a chunk or incomplete.
             shape = _next_shape(reader, header)
             if shape.offset - header.base_offset != count - left:
@@ -354,7 +354,7 @@ class _PieceReader:
         """The number of bytes consumed so far."""
         return self._passed + self.at
 
-    def read_on(self) -> bool:
+    def read_next_chunk(self) -> bool:
         """Append the next chunk to the unread data. Return False if there are no more chunks."""
         piece = next(self._pieces, None)
         if piece is None:
@@ -366,7 +366,7 @@ class _PieceReader:
 
     def is_at_end(self) -> bool:
         """Whether there is no more data."""
-        return self.at == len(self.data) and not self.read_on()
+        return self.at == len(self.data) and not self.read_next_chunk()
 
     def skip(self, size: int) -> None:
         """Skip ``size`` bytes.
@@ -376,7 +376,7 @@ class _PieceReader:
         while size > len(self.data) - self.at:
             size -= len(self.data) - self.at
             self.at = len(self.data)
-            if not self.read_on():
+            if not self.read_next_chunk():
                 raise malformed("the records are truncated")
         self.at += size
 
@@ -385,7 +385,7 @@ class _PieceReader:
 
         :raises ApiError: INVALID_RECORD if the varint is truncated or too long.
         """
-        while len(self.data) - self.at < bytes_max and self.read_on():
+        while len(self.data) - self.at < bytes_max and self.read_next_chunk():
             pass
         try:
             value, self.at = read_varint(self.data, self.at, bytes_max)

@@ -98,7 +98,7 @@ class ReplicaAppender:
         for key, records in entries:
             partition = self._partitions.get(key)
             if partition is None:
-                results.append(ProduceResult(self._hosted.why_missing(key)))
+                results.append(ProduceResult(self._hosted.missing_partition_error(key)))
                 continue
             try:
                 info = partition.append_as_leader(
@@ -187,7 +187,7 @@ class ReplicaAppender:
         """
         partition = self._partitions.get(tp)
         if partition is None:
-            raise ApiError(self._hosted.why_missing(tp))
+            raise ApiError(self._hosted.missing_partition_error(tp))
         offset = partition.log.log_start_offset
         while True:
             if self._partitions.get(tp) is not partition or not partition.is_leader:

@@ -36,7 +36,7 @@ class DeletionResult:
         operation, self.operation = self.operation, None
         if operation is not None:
             self.error, self.low_watermark = error, low_watermark
-            operation.settled_one()
+            operation.partition_completed()
 
 
 class DelayedDeletion:
@@ -50,7 +50,7 @@ class DelayedDeletion:
         self._respond = respond
         self.timer: Timer | None = None
 
-    def settled_one(self) -> None:
+    def partition_completed(self) -> None:
         """Record that one partition has finished. Send the DeleteRecords response once all partitions have finished."""
         self._remaining -= 1
         if self._remaining == 0:

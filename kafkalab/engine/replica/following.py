@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from kafkalab.engine.record.batch import HEADER_BYTES, before_epoch_after, read_header, validate
+from kafkalab.engine.record.batch import HEADER_BYTES, batches_up_to_epoch, read_header, validate
 
 if TYPE_CHECKING:
     from kafkalab.engine.log.partition.log import AppendInfo
@@ -18,7 +18,7 @@ def append_as_follower(partition: HostedPartition, data: bytes | memoryview, lea
     overwritten while the response was being sent (KAFKA-18723).
     """
     assert not partition.is_leader, "a leader copies from no other broker"
-    data = before_epoch_after(data, leader_epoch)
+    data = batches_up_to_epoch(data, leader_epoch)
     log = partition.log
     if log.log_end_offset == log.log_start_offset and len(data) >= HEADER_BYTES:
         first = read_header(data, 0)

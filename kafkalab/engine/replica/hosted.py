@@ -150,7 +150,7 @@ class HostedReplicas:
         for partition in partitions:
             partition.stop()
 
-    def why_missing(self, tp: PartitionKey) -> Errors:
+    def missing_partition_error(self, tp: PartitionKey) -> Errors:
         """Return the error code for a partition that this broker does not host."""
         if tp in self._offline:
             return Errors.KAFKA_STORAGE_ERROR
@@ -523,7 +523,7 @@ class HostedReplicas:
         if partition is None:
             # If the partition is later assigned to this broker, its replica is created in this directory.
             directories.preferred[tp] = path
-            missing = self.why_missing(key)
+            missing = self.missing_partition_error(key)
             raise ApiError(Errors.REPLICA_NOT_AVAILABLE if missing is Errors.NOT_LEADER_OR_FOLLOWER else missing)
         try:
             self._moves.start(partition, path)

@@ -119,7 +119,7 @@ class IsrChanges:
                     if error == Errors.NONE:
                         partition.isr_decided(tuple(answer.isr), answer.leader_epoch, answer.partition_epoch, now_ms)
                     elif error in _REFUSED:
-                        partition.isr_refused(proposal, now_ms)
+                        partition.isr_rejected(proposal, now_ms)
                     elif error not in _SETTLED_BY_METADATA:
                         again[partition] = proposal
             for partition in by_key.values():

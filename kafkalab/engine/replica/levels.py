@@ -49,7 +49,7 @@ class ReplicaLevels:
             self._segments_changed[partition] = None
             topic, index = partition.topic_partition
             log = partition.log
-            self.outlines.tell_epochs(log)
+            self.outlines.report_epochs(log)
             self._sink.level(
                 ReplicaKey(self._node_id, topic, index),
                 ReplicaLevel(

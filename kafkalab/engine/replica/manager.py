@@ -346,7 +346,7 @@ class ReplicaManager:
         """
         partition = self._partitions.get(tp)
         if partition is None:
-            raise ApiError(self._hosted.why_missing(tp))
+            raise ApiError(self._hosted.missing_partition_error(tp))
         return partition
 
     @property
@@ -400,7 +400,7 @@ class ReplicaManager:
             result.operation = operation
             partition.deletions.results.append(result)
 
-    def deletion_of_committed(self, tp: TopicPartition) -> Callable[[], None]:
+    def committed_records_deleter(self, tp: TopicPartition) -> Callable[[], None]:
         """Return a function that deletes a partition's records up to the current high watermark.
 
         Coordinators use the returned function to prune their logs. The function does nothing if this broker has lost leadership in the

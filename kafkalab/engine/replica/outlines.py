@@ -49,7 +49,7 @@ class ReplicaOutlines:
             from_offset = last.end_offset
         self._truncations[tp] = Truncation(to_offset, from_offset, wall_ms)
 
-    def tell_epochs(self, log: Log) -> None:
+    def report_epochs(self, log: Log) -> None:
         """Report a new leader epoch or a truncation.
 
         Call this before reporting the offsets. Otherwise the new offsets would be paired with outdated epochs, and the replicas would
@@ -88,7 +88,7 @@ class ReplicaOutlines:
     def _is_plain_and_unchanged(self, log: Log) -> bool:
         """Whether the log is not compacted, has no transactions, and still matches the summary that was last sent to telemetry.
 
-        This fast path applies to most busy logs. New leader epochs are reported separately by :meth:`tell_epochs`.
+        This fast path applies to most busy logs. New leader epochs are reported separately by :meth:`report_epochs`.
         """
         told = self._told.get(log.topic_partition, NO_OUTLINE)
         return (

@@ -216,7 +216,7 @@ class HostedPartition:
         self.host.mark_changed(self)
         self.maybe_advance_high_watermark(now_ms)
 
-    def isr_refused(self, proposal: IsrProposal, now_ms: float) -> None:
+    def isr_rejected(self, proposal: IsrProposal, now_ms: float) -> None:
         """Revert to the committed ISR after the controller has definitively rejected the proposal."""
         if self.isr.pending is proposal:
             self._commit_isr(self.isr.committed)

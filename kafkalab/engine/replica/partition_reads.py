@@ -21,25 +21,25 @@ if TYPE_CHECKING:
 # The possible results of checking whether a partition has anything to return to a fetch.
 NOTHING_NEW: Final = 0
 HAS_DATA: Final = 1
-MUST_ANSWER: Final = 2
+MUST_RESPOND: Final = 2
 """The fetch needs an immediate response, to report an error, a diverging log or a preferred read replica."""
 
 
 def note_follower_fetch(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, now_ms: float) -> int:
-    """Update a follower's position from its fetch. Return NOTHING_NEW, HAS_DATA or MUST_ANSWER."""
+    """Update a follower's position from its fetch. Return NOTHING_NEW, HAS_DATA or MUST_RESPOND."""
     if (item.current_leader_epoch != partition.leader_epoch and item.current_leader_epoch >= 0) or not partition.is_leader:
-        return MUST_ANSWER
+        return MUST_RESPOND
     replica = partition.isr.remotes.get(fetch.replica_id)
     if replica is None or partition.brokers.is_stale(fetch.replica_id, fetch.replica_epoch):
-        return MUST_ANSWER
+        return MUST_RESPOND
     log = partition.log
     log_end = log.log_end_offset
     offset = item.fetch_offset
     if offset > log_end or offset < log.log_start_offset:
-        return MUST_ANSWER
+        return MUST_RESPOND
     if item.last_fetched_epoch >= 0 and item.last_fetched_epoch != log.latest_epoch and diverging_epoch(partition, item) is not None:
         # The follower's log has diverged, so its fetch offset must not count as progress (KAFKA-13141).
-        return MUST_ANSWER
+        return MUST_RESPOND
 
     if replica.log_end_offset < 0:
         partition.host.follower_arrived(replica.broker_id, partition)
@@ -61,19 +61,19 @@ def note_follower_fetch(partition: HostedPartition, fetch: FetchOperation, item:
 
 
 def note_consumer_fetch(partition: HostedPartition, fetch: FetchOperation, item: FetchItem) -> int:
-    """Check whether a partition has new data for a waiting consumer. Return NOTHING_NEW, HAS_DATA or MUST_ANSWER."""
+    """Check whether a partition has new data for a waiting consumer. Return NOTHING_NEW, HAS_DATA or MUST_RESPOND."""
     if item.current_leader_epoch != partition.leader_epoch and item.current_leader_epoch >= 0:
-        return MUST_ANSWER
+        return MUST_RESPOND
     if not partition.is_leader and (fetch.needs_leader or partition.leader_epoch < 0):
-        return MUST_ANSWER
+        return MUST_RESPOND
     log = partition.log
     offset = item.fetch_offset
     if offset > log.log_end_offset or offset < log.log_start_offset:
-        return MUST_ANSWER
+        return MUST_RESPOND
     if item.last_fetched_epoch >= 0 and item.last_fetched_epoch != log.latest_epoch and diverging_epoch(partition, item) is not None:
-        return MUST_ANSWER
+        return MUST_RESPOND
     if fetch.rack and partition.is_leader and preferred_replica(partition, fetch.rack, offset) is not None:
-        return MUST_ANSWER
+        return MUST_RESPOND
     high_watermark = partition.high_watermark
     if offset >= high_watermark:
         return NOTHING_NEW

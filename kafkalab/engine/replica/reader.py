@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.replica.awaited import AwaitedFollowers
 from kafkalab.engine.replica.hosted import DISK_ERRORS, HostedReplicas
-from kafkalab.engine.replica.partition_reads import HAS_DATA, MUST_ANSWER, note_consumer_fetch, note_follower_fetch, read
+from kafkalab.engine.replica.partition_reads import HAS_DATA, MUST_RESPOND, note_consumer_fetch, note_follower_fetch, read
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock
@@ -46,7 +46,7 @@ class ReplicaReader:
                 # If this entry already has an error, do not look up its partition. The topic name may have been reused by a different
                 # topic.
                 partition = None if item.error else partitions.get(item.key)
-                found = MUST_ANSWER if partition is None else note_follower_fetch(partition, fetch, item, now_ms)
+                found = MUST_RESPOND if partition is None else note_follower_fetch(partition, fetch, item, now_ms)
                 if found:
                     if found == HAS_DATA and item.max_bytes >= 0:
                         has_data = True
@@ -62,7 +62,7 @@ class ReplicaReader:
                     is_unknown = item.error or self._hosted.image.partition(*item.key) is None
                     if is_unknown and item.error != Errors.INCONSISTENT_TOPIC_ID:
                         continue
-                    found = MUST_ANSWER
+                    found = MUST_RESPOND
                 else:
                     found = note_consumer_fetch(partition, fetch, item)
                 is_any_known = True
@@ -150,7 +150,7 @@ class ReplicaReader:
             partition = partitions.get(item.key)
             result: PartitionResponse | None
             if partition is None or item.error:
-                result = failed_fetch(item, item.error or self._hosted.why_missing(item.key))
+                result = failed_fetch(item, item.error or self._hosted.missing_partition_error(item.key))
             # Compare the integer values, because UUID.__eq__ is implemented in Python and is slow.
             elif item.topic_id is not None and item.topic_id.int != partition.topic_id.int:
                 result = failed_fetch(item, Errors.INCONSISTENT_TOPIC_ID)

@@ -40,7 +40,7 @@ class CoreAffinity:
         self._loop = loop
         self._timer: asyncio.TimerHandle | None = None
 
-    def join_others(self) -> None:
+    def pin_to_shared_core(self) -> None:
         """Temporarily pin this thread to the CPU core that busy nodes share. If no core has been chosen yet, use the core that this thread
         is running on.
         """

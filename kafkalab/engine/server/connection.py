@@ -261,7 +261,7 @@ class ServerConnection(asyncio.Protocol):
         # Fully received requests are still handled, because a consumer may send a LeaveGroup request and disconnect without waiting.
         # However, if the client had stopped reading responses, its queued requests are dropped.
         if self._is_blocked:
-            self._forget_waiting()
+            self._discard_buffered_input()
         if self._throttle_timer is not None and not self._have:
             # Cancel the throttle timer. A throttle can last for hours, and the timer would keep this object from being garbage collected.
             self._throttle_timer.cancel()
@@ -401,7 +401,7 @@ class ServerConnection(asyncio.Protocol):
             self.silenced_by_rule = self._request.rule.rule_id
         if self._transport is not None:
             self._listener.active(self)
-        self._forget_waiting()
+        self._discard_buffered_input()
         self._apply_backpressure()
 
     def ruled(self) -> None:
@@ -441,7 +441,7 @@ class ServerConnection(asyncio.Protocol):
             self._buffer_input(bytes(last[-behind:]))
         return b"".join(pieces)
 
-    def _forget_waiting(self) -> None:
+    def _discard_buffered_input(self) -> None:
         """Discard all buffered input that has not been processed."""
         self._is_over = True
         if self.tap is not None or self._is_silent:
@@ -605,7 +605,7 @@ class ServerConnection(asyncio.Protocol):
     # --- the end -------------------------------------------------------------------------------
 
     @property
-    def is_at_work(self) -> bool:
+    def is_active(self) -> bool:
         """Whether the connection is active, meaning that a request is in progress or the client is throttled.
 
         While sending is blocked, the connection is active only if the client has read some data since the last check.
@@ -648,7 +648,7 @@ class ServerConnection(asyncio.Protocol):
         if self.tap is not None:
             self.tap.closing(cause)
         self._record_close(transport, None, is_by_client=False)
-        self._forget_waiting()
+        self._discard_buffered_input()
         self._transport = self._closing = None
         if self._files is not None:
             # Discard the file sender, because its duplicate socket descriptor would keep the connection open.
@@ -671,7 +671,7 @@ class ServerConnection(asyncio.Protocol):
         if self.tap is not None:
             self.tap.closing(ClosingCause.BROKER)
             self.tap.abandoned()
-        self._forget_waiting()
+        self._discard_buffered_input()
         transport, self._transport = self._transport, None
         if transport is None:
             return

@@ -70,7 +70,7 @@ class LevelSampler:
             self._dirty.append(connection)
             self._arm()
 
-    def asked_others(self) -> None:
+    def on_outbound_activity(self) -> None:
         """Schedule a sample because an outbound connection's counters have changed."""
         self._arm()
 

@@ -48,7 +48,7 @@ class DiskWorker:
         if self._under_way >= THREADS_MAX:
             # Pin the threads to one CPU core. When thousands of logs are created or closed, the worker threads contend for the GIL after
             # each system call.
-            self._affinity.join_others()
+            self._affinity.pin_to_shared_core()
         if len(self._threads) < min(self._under_way, THREADS_MAX):
             thread = threading.Thread(target=self._run, name=f"{self._name}-{len(self._threads) + 1}", daemon=True)
             self._threads.append(thread)

@@ -34,9 +34,18 @@ from typing import Any, Final, Protocol, cast
 
 from kafkalab.engine.broker.peers import PEER
 from kafkalab.engine.common.time import Clock
-from kafkalab.engine.faults.network import CLIENTS, GIVEN_UP, SYN_FIRST_MS, Chance, LinkFault, LinkFaults, LinkQueue, giving_up_ms
+from kafkalab.engine.faults.network import (
+    CLIENTS,
+    GIVEN_UP,
+    SYN_FIRST_MS,
+    Chance,
+    LinkFault,
+    LinkFaults,
+    LinkQueue,
+    retransmission_timeout_ms,
+)
 from kafkalab.engine.log.disk.region import FileRegion
-from kafkalab.engine.protocol.apis import PUSHED, TO_ELECTED_BROKER, TO_SHARE_COORDINATOR, ApiKey
+from kafkalab.engine.protocol.apis import PUSHED, TO_SHARE_COORDINATOR, TO_ZK_CONTROLLER, ApiKey
 
 log = logging.getLogger(__name__)
 
@@ -46,7 +55,7 @@ CLIENT_ID_MAX: Final = 64
 _FIRST: Final = struct.Struct(">ihhih")
 _PEER_ASKS: Final = frozenset(
     {ApiKey.FETCH, ApiKey.LIST_OFFSETS, ApiKey.OFFSET_FOR_LEADER_EPOCH, ApiKey.WRITE_TXN_MARKERS, ApiKey.ADD_PARTITIONS_TO_TXN}
-    | {*PUSHED, *TO_ELECTED_BROKER, *TO_SHARE_COORDINATOR, ApiKey.CREATE_TOPICS}
+    | {*PUSHED, *TO_ZK_CONTROLLER, *TO_SHARE_COORDINATOR, ApiKey.CREATE_TOPICS}
 )
 _MEMBER: Final = re.compile(r"(?:broker|controller)-(\d+)-[a-z-]+|raft-client-(\d+)")
 _CLIENT_ASKS: Final = frozenset({ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.DESCRIBE_CLUSTER})
@@ -511,8 +520,8 @@ class NodeLinks:
                 continue
             wait_ms = 0.0
             for fault in directions:
-                resent_ms = fault.resending_ms(self.chance, SYN_FIRST_MS)
-                wait_ms += fault.late_ms(self.chance) + (giving_up_ms() if resent_ms is None else resent_ms)
+                resent_ms = fault.retransmission_delay_ms(self.chance, SYN_FIRST_MS)
+                wait_ms += fault.late_ms(self.chance) + (retransmission_timeout_ms() if resent_ms is None else resent_ms)
             if not wait_ms:
                 return
             await asyncio.sleep(wait_ms / 1000)

@@ -238,8 +238,8 @@ class LedgerAccount:
         self._maybe_detach()
         # If a closed connection still has requests to process, keep it scheduled for the next ledger report. When a node is killed, its
         # final report covers only connections that are open or scheduled, so those requests would otherwise be missed.
-        is_at_work = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
-        return is_at_work or bool(self._answers or self._last_answers or self._fetches)
+        is_active = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
+        return is_active or bool(self._answers or self._last_answers or self._fetches)
 
     def _maybe_detach(self) -> None:
         """Detach this object from the connection once the connection is closed and has no requests left. This breaks a reference cycle, so

@@ -188,7 +188,7 @@ class Listener:
         for connection in list(self._connections):
             if now_ms - connection.last_active_ms < self._max_idle_ms:
                 oldest_ms = min(oldest_ms, connection.last_active_ms)
-            elif connection.is_at_work:
+            elif connection.is_active:
                 connection.last_active_ms = now_ms
             else:
                 connection.drop(ClosingCause.IDLE)

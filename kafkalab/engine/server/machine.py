@@ -38,7 +38,7 @@ from kafkalab.engine.server.node_spec import NodeSpec
 
 PATH_LENGTH_MAX: Final = 259
 """Windows' ``MAX_PATH``, excluding the terminating NUL."""
-LONGEST_REST: Final = f"\\-99999.{'0' * 32}-delete\\{'0' * 20}.timeindex.deleted"
+LONGEST_RELATIVE_PATH: Final = f"\\-99999.{'0' * 32}-delete\\{'0' * 20}.timeindex.deleted"
 """The longest possible path of a file within a log directory, excluding the topic name."""
 
 _OPENING_LOGS: Final = threading.Lock()
@@ -115,13 +115,13 @@ def file_names_of(directory: Path) -> FileNames:
     return FileNames(
         reserves_devices=sys.platform == "win32",
         ignores_case=other.exists() and other.samefile(own),
-        topic_length_max=LENGTH_MAX if _has_long_paths() else topic_length_below(directory),
+        topic_length_max=LENGTH_MAX if _has_long_paths() else max_topic_name_length(directory),
     )
 
 
-def topic_length_below(directory: Path) -> int:
+def max_topic_name_length(directory: Path) -> int:
     """Return the maximum topic name length for this log directory, on a system that limits path length."""
-    return max(0, min(LENGTH_MAX, PATH_LENGTH_MAX - len(str(directory.absolute())) - len(LONGEST_REST)))
+    return max(0, min(LENGTH_MAX, PATH_LENGTH_MAX - len(str(directory.absolute())) - len(LONGEST_RELATIVE_PATH)))
 
 
 def _has_long_paths() -> bool:
@@ -137,7 +137,7 @@ def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
     """Create a :class:`Machine` that uses the host's real clock and disks."""
     affinity = CoreAffinity(loop)
     # Pin this thread to the CPU core that busy nodes share, because nodes that start together contend heavily for the GIL.
-    affinity.join_others()
+    affinity.pin_to_shared_core()
     disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}", affinity)
     limit_retained_memory()
     descriptors = descriptors_of_process()

@@ -69,7 +69,7 @@ def open_metadata_log(metadata_dir: Path, config: BrokerConfig, clock: Clock, st
             raise StorageError(f"{directory}: {error.message}") from error
     wrong_from = _out_of_order_from(log)
     if wrong_from is not None:
-        kept = log.keep_from(wrong_from)
+        kept = log.back_up_from(wrong_from)
         _log.warning(
             "%s is corrupt: offsets or leader epochs are out of order at offset %d. Moving the rest of the log to %s",
             directory,

@@ -51,7 +51,7 @@ class Neighbour:
         if is_busy:
             _busy_at[self._folder] = now
         if is_busy and appended_bytes - self._reported_bytes <= SMALL_REQUESTS_BYTES_MAX and self.are_others_serving():
-            self._affinity.join_others()
+            self._affinity.pin_to_shared_core()
         else:
             self._affinity.leave()
         self._reported_at, self._reported_bytes = now, appended_bytes

@@ -108,7 +108,7 @@ class NodeConnections:
         listener = CONTROLLER_LISTENER if to_controllers else self._context.spec.inter_broker_listener
         if self.security is not None and listener in self.security.peers:
             network.new_connection = self.security.peers[listener].connection
-        network.on_traffic = self._sampler.asked_others
+        network.on_traffic = self._sampler.on_outbound_activity
         self._networks.append(network)
         return network
 

@@ -116,7 +116,7 @@ class PeerConnection(asyncio.Protocol):
             self._unsent = []
 
     def data_received(self, data: bytes) -> None:
-        self._network.count_in(len(data))
+        self._network.record_bytes_received(len(data))
         if self._pieces:
             self._pieces.append(data)
             self._have += len(data)
@@ -253,7 +253,7 @@ class NodeNetwork:
         link.send(waiting, codec.encode_request(api_key, version, correlation_id, self.client_id, body))
         waiting.timer = self._call_later(timeout_ms, lambda: link.overdue(api_key, timeout_ms))
 
-    def count_in(self, size_bytes: int) -> None:
+    def record_bytes_received(self, size_bytes: int) -> None:
         """Record the number of bytes received from another node."""
         self.bytes_in += size_bytes
         self.on_traffic()

@@ -179,17 +179,17 @@ class NodeRunner:
                 continue
             return
 
-    def pause(self, *, is_for_good: bool = False) -> None:
+    def pause(self, *, is_permanent: bool = False) -> None:
         """Suspend the event loop, but leave the sockets open. No more responses are sent after this method returns.
 
-        :param is_for_good: whether the process is about to be killed, in which case requests in progress will never get a response.
+        :param is_permanent: whether the process is about to be killed, in which case requests in progress will never get a response.
         """
         asleep = threading.Event()
 
         def sleep() -> None:
             if self._node is not None:
                 self._node.flush_telemetry()
-                if is_for_good and isinstance(self._node, KafkaNode):
+                if is_permanent and isinstance(self._node, KafkaNode):
                     self._node.ledger.stop()
             asleep.set()
             self._awake.wait()

@@ -58,7 +58,7 @@ class ProcessRunner:
         self._child: ChildProcess | None = None
         self._started: Future[None] = Future()
         self._gone = threading.Event()
-        self._is_end_ordered = False
+        self._is_exit_requested = False
         self._is_paused = False
         self._is_closing_logs = False
         self._has_reported_all = False
@@ -98,7 +98,7 @@ class ProcessRunner:
 
     def stop(self, timeout: float, *, hands_over: bool = True) -> None:
         """Perform a controlled shutdown. The process is killed on timeout, unless it is already closing its logs."""
-        self._is_end_ordered = True
+        self._is_exit_requested = True
         self._call("stop", timeout, hands_over=hands_over)
         # The node enforces the shutdown timeout itself. Wait a little longer here, to give the process time to exit.
         if not self._gone.wait(timeout + EXIT_WAIT_S) and not (self._is_closing_logs and self._gone.wait(FILES_WAIT_S)):
@@ -109,9 +109,9 @@ class ProcessRunner:
 
         The node is paused first, so that all of its telemetry reaches the cluster host before the process dies.
         """
-        self._is_end_ordered = True
+        self._is_exit_requested = True
         if self._child is not None and not self._gone.is_set():
-            if not self._is_paused and wait([self._call("pause", is_for_good=True)], LAST_REPORT_WAIT_S).done:
+            if not self._is_paused and wait([self._call("pause", is_permanent=True)], LAST_REPORT_WAIT_S).done:
                 self._has_reported_all = True
             self._child.kill()
             if not self._gone.wait(KILL_WAIT_S):
@@ -119,7 +119,7 @@ class ProcessRunner:
 
     def power_loss(self, torn_tail_bytes: int = 0) -> None:
         """Make the process discard its unsynced data, and then kill it. Only the node process knows which data is unsynced."""
-        self._is_end_ordered = True
+        self._is_exit_requested = True
         lost = self._call("power_loss", torn_tail_bytes)
         self.resume()
         if not wait([lost], KILL_WAIT_S).done:
@@ -227,7 +227,7 @@ class ProcessRunner:
             _log.warning("node %s dropped %s telemetry events before it could report them", self.spec.node_id, dropped)
 
     def _ended(self, status: int) -> None:
-        if not self._is_end_ordered:
+        if not self._is_exit_requested:
             if status < 0:
                 self.exit_signal = -status
             elif status > 0:

@@ -26,7 +26,7 @@ LOST_MAX_MS: Final = 1_000.0
 
 The total matters because a vote in a leader election must arrive within one second, and can be delayed several times along the way.
 """
-CALM_MS: Final = 10_000.0
+RECOVERY_MS: Final = 10_000.0
 """How long the process must run without CPU starvation before it is considered to have recovered.
 
 This is longer than the broker session timeout, because a scheduling delay can cause a session to expire some time later.
@@ -59,7 +59,7 @@ class StarvationDetector:
             if self._starved_at_ms is None:
                 self._sink.emit(StarvationBegan(at_ms=wall_ms(), node_id=-1, wait_ms=self._longest_ms))
             self._starved_at_ms = now_ms
-        elif self._starved_at_ms is not None and now_ms - self._starved_at_ms >= CALM_MS:
+        elif self._starved_at_ms is not None and now_ms - self._starved_at_ms >= RECOVERY_MS:
             self._sink.emit(StarvationEnded(at_ms=wall_ms(), node_id=-1, wait_ms=self._longest_ms))
             self._starved_at_ms, self._longest_ms = None, 0.0
 

@@ -56,7 +56,7 @@ NODES_MAX: Final = 99
 controller ids.
 """
 LOG_DIRS_MAX: Final = 16
-OWN_LISTENER_ABOVE: Final = 10_000
+OWN_LISTENER_PORT_OFFSET: Final = 10_000
 """A broker's extra listener for local clients uses the broker's main port plus this offset, if that port is available."""
 
 THIS_DIRECTORY: Final = "."
@@ -522,7 +522,7 @@ def _broker_listeners(
             port = own_ports[asked.name] or ports.take(asked.host, _port_of(old, asked.name))
         elif not asked.port:
             base = listeners.main.port
-            preferred = base + OWN_LISTENER_ABOVE + above if asked.name == OWN_LISTENER and base else None
+            preferred = base + OWN_LISTENER_PORT_OFFSET + above if asked.name == OWN_LISTENER and base else None
             port = ports.take(asked.host, _port_of(old, asked.name), preferred)
         elif is_added:
             # A broker that is added after the cluster was created is not guaranteed a specific port. If the next port in the sequence is in

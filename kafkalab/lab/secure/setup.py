@@ -196,7 +196,7 @@ def _check_stores(listeners: ListenerPlans, settings: Mapping[str, str]) -> None
                         _log.warning("listener %s: %s", listener.name, warning)
                 ListenerKeys(stores, endpoint, dials=endpoint.name in (listeners.inter_broker, CONTROLLER_LISTENER))
             except ConfigError as e:
-                raise listener.named_in(e) from None
+                raise listener.with_listener_name(e) from None
 
 
 def _warn_invalid_principals(super_users: str) -> None:

@@ -13,7 +13,7 @@ files. The substitute has no effect on the encoding.
 """
 
 _TOKEN: Final = re.compile(r"""//[^\n]*|/\*.*?(?:\*/|\Z)|("(?:[^"\\\n]|\\.)*+"?|'(?:[^'\\\n]|\\.)*+'?|[\w.]+|\S)""", re.DOTALL)
-_DECIDING_OPTION: Final = re.compile(r"packed|allow_alias|map_entry|json_name|default|message_set_wire_format|features(\.\w+)?")
+_ENCODING_OPTION: Final = re.compile(r"packed|allow_alias|map_entry|json_name|default|message_set_wire_format|features(\.\w+)?")
 """Options that affect the binary encoding or the JSON mapping."""
 _NAME_PART: Final = re.compile(r"[\w.]+|[()]")
 _QUOTES: Final = ('"', "'")
@@ -147,7 +147,7 @@ class ProtoSource:
                 dropped += range(at, end) if end <= len(self._tokens) else ()
             elif is_statement and token == "option":
                 end = self._skip_option(at + 1)
-                if self._token(end) == ";" and not _DECIDING_OPTION.fullmatch(self._token(at + 1)):
+                if self._token(end) == ";" and not _ENCODING_OPTION.fullmatch(self._token(at + 1)):
                     dropped += range(at, end + 1)
             elif token == "[":
                 end, idle = self._unused_options_in_list(at)
@@ -162,7 +162,7 @@ class ProtoSource:
         while end == opening or self._token(end) == ",":
             first = end + 1
             end = self._skip_option(first)
-            is_kept = _DECIDING_OPTION.fullmatch(self._token(first)) is not None
+            is_kept = _ENCODING_OPTION.fullmatch(self._token(first)) is not None
             if first > opening + 1 and not (is_kept and is_any_kept):
                 idle.append(first - 1)
             if not is_kept:

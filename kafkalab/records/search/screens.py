@@ -32,7 +32,7 @@ ALL: Final = -1
 HOLDS: Final = (ALL, 0)
 FAILS: Final = (0, ALL)
 UNKNOWN: Final = (0, 0)
-OPEN_SHARE_MAX: Final = 0.05
+UNDECIDED_FRACTION_MAX: Final = 0.05
 """The maximum fraction of records that a quick search check may leave undecided. Undecided records must be tested individually, which is
 ten times slower.
 """
@@ -104,7 +104,7 @@ def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
         places = list(map(columns.located.payload.lower().find, repeat(text.lower()), *columns.spans(side)))
         if not (missing := places.count(-1)):
             return HOLDS
-        return otherwise(columns) if missing > OPEN_SHARE_MAX * len(places) else (_mask(map(operator.ge, places, repeat(0))), 0)
+        return otherwise(columns) if missing > UNDECIDED_FRACTION_MAX * len(places) else (_mask(map(operator.ge, places, repeat(0))), 0)
 
     return screen
 

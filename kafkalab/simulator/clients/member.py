@@ -76,12 +76,19 @@ class SimMember(SimConsumer):
     """A member of a classic group.
 
     :param partitions: all partitions of the group's topics.
-    :param is_hasty: whether the member may send a commit for the previous generation after a rebalance. This simulates an application that
-        commits from a separate thread.
+    :param commits_late: whether the member may send a commit for the previous generation after a rebalance. This simulates an
+        application that commits from a separate thread.
     """
 
     def __init__(
-        self, world: SimEnvironment, name: str, group: str, history: History, partitions: list[TopicPartition], *, is_hasty: bool = False
+        self,
+        world: SimEnvironment,
+        name: str,
+        group: str,
+        history: History,
+        partitions: list[TopicPartition],
+        *,
+        commits_late: bool = False,
     ) -> None:
         super().__init__(world, name, history, [])
         self.group = group
@@ -89,8 +96,8 @@ class SimMember(SimConsumer):
         self.is_assigned = False
         self.generation = -1
         self.unexpected: list[str] = []
-        self.is_hasty = is_hasty
-        self._left_behind: tuple[int, dict[TopicPartition, int]] = (-1, {})
+        self.commits_late = commits_late
+        self._previous_generation: tuple[int, dict[TopicPartition, int]] = (-1, {})
         """The previous group generation, and the offsets that this member had read up to in that generation."""
         self._all_partitions = sorted(partitions)
         self._member_id = ""
@@ -112,7 +119,7 @@ class SimMember(SimConsumer):
                 timer.cancel()
         self._heartbeat = self._commit = None
         if self.positions:
-            self._left_behind = self.generation, self.positions
+            self._previous_generation = self.generation, self.positions
         self.positions = {}
         self.run_number += 1
         self._attempt += 1
@@ -228,7 +235,7 @@ class SimMember(SimConsumer):
             self._refused(error, "syncing")
             return
         self._fetch_offsets([TopicPartition(*pair) for pair in assigned_partitions(response.assignment) if pair[0] in self.topics])
-        if self.is_hasty and self._left_behind[0] not in (-1, self.generation):
+        if self.commits_late and self._previous_generation[0] not in (-1, self.generation):
             self.later(COMMIT_MS, self._commit_previous_generation)
         self._heartbeat = self.later(HEARTBEAT_MS, self._beat)
 
@@ -339,8 +346,8 @@ class SimMember(SimConsumer):
 
     def _commit_previous_generation(self) -> None:
         """Commit the offsets that this member reached in the previous group generation."""
-        generation, positions = self._left_behind
-        self._left_behind = -1, {}
+        generation, positions = self._previous_generation
+        self._previous_generation = -1, {}
         if positions and self._coordinator is not None:
             self._ask_commit(generation, positions, lambda done, refused: None)
 

@@ -53,7 +53,7 @@ class _PartitionQueue:
         self.order = 0
         self.next_sequence = 0
         self.epoch = 0
-        self.first_taken: tuple[int, int] | None = None
+        self.first_accepted: tuple[int, int] | None = None
         """The epoch and sequence number of the first batch that the broker accepted. The sequence number need not be 0, because a broker
         with no state for a producer accepts any number.
         """
@@ -207,8 +207,8 @@ class SimProducer(SimClient):
             error = Errors(result.error_code)
             if error is Errors.NONE or error is Errors.DUPLICATE_SEQUENCE_NUMBER:
                 lane.attempts = 0
-                if lane.first_taken is None:
-                    lane.first_taken = lane.epoch, batch.base_sequence
+                if lane.first_accepted is None:
+                    lane.first_accepted = lane.epoch, batch.base_sequence
                 self._on_batch_acknowledged(batch, result.base_offset if error is Errors.NONE else -1)
             elif error in RETRIABLE:
                 batch.may_be_there |= error not in NOT_THERE
@@ -220,7 +220,7 @@ class SimProducer(SimClient):
                 # The outcome is unknown. A restarted broker remembers only each producer's last batch, so it cannot recognize a retry of an
                 # older batch that it has already written.
                 self._complete_batch(batch, Outcome.UNKNOWN)
-            elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and (lane.epoch, batch.base_sequence) < (lane.first_taken or (-1, -1)):
+            elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and (lane.epoch, batch.base_sequence) < (lane.first_accepted or (-1, -1)):
                 # An earlier attempt to send this batch was rejected because there were too few in-sync replicas. The broker then accepted a
                 # later batch as this producer's first batch, so a retry can no longer succeed.
                 self._complete_batch(batch, Outcome.FAILED)

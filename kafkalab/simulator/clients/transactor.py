@@ -113,7 +113,7 @@ class SimTransactor(SimClient):
         self._number = 0
         self._sends: dict[TopicPartition, list[Send]] = {}
         """The records in the current transaction, keyed by partition."""
-        self._life = 0
+        self._incarnation = 0
         """Incremented on each crash, so that responses to requests sent before the crash are ignored."""
         self._is_stopped = False
         self.is_done = False
@@ -128,10 +128,10 @@ class SimTransactor(SimClient):
     # --- requests --------------------------------------------------------------------------------------
 
     def _ask(self, node_id: int, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], then: Callable[[DecodedT | None], None]) -> None:
-        life = self._life
+        life = self._incarnation
 
         def answered(response: DecodedT | None) -> None:
-            if life == self._life:
+            if life == self._incarnation:
                 then(response)
 
         self.network.send(node_id, api_key, body, answered, timeout_ms=REQUEST_TIMEOUT_MS, version=self._versions[api_key])
@@ -182,10 +182,10 @@ class SimTransactor(SimClient):
         self._ask(self.some_broker(), ApiKey.FIND_COORDINATOR, body, answered)
 
     def _later(self, then: Callable[[], None]) -> None:
-        life = self._life
+        life = self._incarnation
 
         def due() -> None:
-            if life == self._life:
+            if life == self._incarnation:
                 then()
 
         self.later(BACKOFF_MS * (0.5 + self.rng.random()), lambda: self.refresh(due))
@@ -335,8 +335,10 @@ class SimTransactor(SimClient):
 
         self._ask_coordinator(ApiKey.END_TXN, body, answered)
         if is_commit and self.rng.random() < CRASH_PROBABILITY:
-            life = self._life
-            self.later(self.rng.random() * 20.0, lambda: self._crash(Outcome.UNKNOWN) if life == self._life and self._sends else None)
+            life = self._incarnation
+            self.later(
+                self.rng.random() * 20.0, lambda: self._crash(Outcome.UNKNOWN) if life == self._incarnation and self._sends else None
+            )
 
     def _ended(self, is_commit: bool) -> None:
         """Called when the coordinator has confirmed the commit or abort."""
@@ -358,7 +360,7 @@ class SimTransactor(SimClient):
 
     def _crash(self, outcome: Outcome) -> None:
         """Crash the producer and restart it with the same transactional id."""
-        self._life += 1
+        self._incarnation += 1
         self._complete_sends(outcome)
         self._coordinators.clear()
         self._later(self._initialize)

@@ -212,7 +212,7 @@ class _Pipe:
                 due_ms = self._line_free_ms
             due_ms += fault.late_ms(rng)
             if fault.loss:
-                resent_ms = fault.resending_ms(rng)
+                resent_ms = fault.retransmission_delay_ms(rng)
                 if resent_ms is None:
                     return
                 due_ms += resent_ms

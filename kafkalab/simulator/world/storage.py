@@ -51,7 +51,7 @@ class MemoryFile:
         self._path = path
         self._inode: _Inode | None = None
 
-    def for_change(self) -> _Inode:
+    def writable_inode(self) -> _Inode:
         """Return the inode for writing, creating the file if needed.
 
         :raises OSError: if that fails.
@@ -63,7 +63,7 @@ class MemoryFile:
 
     def append(self, head: bytes, body: bytes | memoryview) -> None:
         storage = self._storage
-        inode = self._inode or self.for_change()
+        inode = self._inode or self.writable_inode()
         if storage.faults.active:
             size = len(head) + len(body)
             taken = storage.faults.take(self._path, size)
@@ -88,7 +88,7 @@ class MemoryFile:
 
     def truncate(self, size: int) -> None:
         self._storage.check_change(self._path)
-        inode = self.for_change()
+        inode = self.writable_inode()
         del inode.content[size:]
         if len(inode.content) < size:
             inode.content += bytes(size - len(inode.content))
@@ -100,7 +100,7 @@ class MemoryFile:
 
     def sync(self) -> None:
         self._storage.check_change(self._path)
-        inode = self.for_change()
+        inode = self.writable_inode()
         inode.synced = len(inode.content)
 
     def size(self) -> int:
@@ -339,7 +339,7 @@ class MemoryStorage:
 
     def _inode_to_sync(self, file: DataFile) -> _Inode:
         assert isinstance(file, MemoryFile), "a storage syncs its own files"
-        return file.for_change()
+        return file.writable_inode()
 
     def space(self, path: Path) -> tuple[int, int]:
         self._check_read(path)

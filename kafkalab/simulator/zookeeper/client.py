@@ -164,7 +164,7 @@ class SimZooKeeperUser:
     def _session_changed(self, change: SessionChange) -> None:
         if change is SessionChange.EXPIRED:
             self._watched.clear()
-            if self._ensemble.is_calm_for(self._client.session_timeout_ms + RESENT_WITHIN_MS):
+            if self._ensemble.is_stable_for(self._client.session_timeout_ms + RESENT_WITHIN_MS):
                 self._wrong("expired too early", "has lost its session without any fault")
 
     def _wrong(self, kind: str, what: str) -> None:

@@ -41,7 +41,7 @@ class EnsembleInvariants:
         for sim in world.ensemble:
             sim.on_applied = self._applied
 
-    def is_calm_for(self, duration_ms: float) -> bool:
+    def is_stable_for(self, duration_ms: float) -> bool:
         """Whether the ZooKeeper ensemble has been stable for ``duration_ms``. Stable means that all servers are serving, no link has a
         fault, and no node has been paused, stopped or started.
         """

@@ -76,7 +76,7 @@ class ZooKeeperInvariants(Invariants):
         world.at(world.now_ms + LOOK_EVERY_MS, self._check_leaders)
         dead = {sim.node_id for sim in world.kafka_nodes if sim.is_broker and not sim.is_alive}
         timeout_ms = float(world.nodes[1].spec.config[SESSION_TIMEOUT])
-        if dead and len(dead) < len(world.broker_ids) and not self._has_marker and self.ensemble.is_calm_for(timeout_ms + MARGIN_MS):
+        if dead and len(dead) < len(world.broker_ids) and not self._has_marker and self.ensemble.is_stable_for(timeout_ms + MARGIN_MS):
             for tp, registration in self.image.partitions():
                 if registration.leader in dead:
                     world.fail("fenced too late", f"the dead broker {registration.leader} still leads {tp}")

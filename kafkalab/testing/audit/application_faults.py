@@ -91,7 +91,7 @@ def _crash_during_write(testbed: Testbed, baseline: Run) -> Script:
     while not testbed.is_consuming:
         yield
     testbed.host.add_rule("Produce", hold=True)
-    while (write := testbed.ruled_row()) is None:
+    while (write := testbed.row_matched_by_rule()) is None:
         yield
     testbed.is_underway = True
     # While the write is held, give the application time to commit its input offsets. An application that does not wait for acknowledgments

@@ -16,7 +16,7 @@ from kafkalab.testing.audit.record_checks import check_records, check_repeatabil
 from kafkalab.testing.audit.recordings import Recordings
 from kafkalab.testing.audit.runs import Run
 from kafkalab.testing.audit.trial import run_once
-from kafkalab.testing.audit.verdicts import AuditVerdict, Case, api_to_strike, judge, judge_baseline, not_applicable
+from kafkalab.testing.audit.verdicts import AuditVerdict, Case, judge, judge_baseline, not_applicable, trigger_api
 
 
 def audit_cases(
@@ -73,7 +73,7 @@ class _Auditor:
     def run_fault(self, fault: AnyFault, baseline: Run, reference: Reference | None) -> Case:
         api = None
         if isinstance(fault, Fault):
-            if (api := api_to_strike(fault, baseline)) is None:
+            if (api := trigger_api(fault, baseline)) is None:
                 return not_applicable(fault)
         elif obstacle := fault.obstacle(baseline):
             return Case(fault.name, AuditVerdict.NOT_APPLICABLE, obstacle)

@@ -62,7 +62,7 @@ class Fault:
         while api in api_names_with(ApiRole.READ) and not testbed.is_consuming:
             yield
         testbed.host.add_rule(**self.rule_for(api).arguments)
-        while (row := testbed.ruled_row()) is None or (self.steps is not None and testbed.instances.poll() is not None):
+        while (row := testbed.row_matched_by_rule()) is None or (self.steps is not None and testbed.instances.poll() is not None):
             yield
         description = self.strike.format(request=describe_request(row), broker=row.node_id, error=self.rule.error)
         if self.steps is None:

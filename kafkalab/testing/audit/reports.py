@@ -12,7 +12,7 @@ from typing import Any, Final
 from xml.etree import ElementTree
 
 from kafkalab.analysis.ledger.statement import in_words
-from kafkalab.analysis.recording.file import opening_line
+from kafkalab.analysis.recording.file import open_command_line
 from kafkalab.engine.common.texts import one_line
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
@@ -155,7 +155,7 @@ def _command_lines(case: Case) -> Iterator[str]:
         yield one_line(f"rerun: {case.rerun}")
     if case.recording is not None and case.verdict is AuditVerdict.FAILED:
         strike = case.run.strike if case.run else None
-        yield one_line(f"recording: {opening_line(case.recording, strike.at_s if strike else None)}")
+        yield one_line(f"recording: {open_command_line(case.recording, strike.at_s if strike else None)}")
 
 
 def _ledger_lines(case: Case) -> list[str]:

@@ -49,7 +49,7 @@ class Testbed:
     description: str = ""
     """A description of the injected fault. Empty until the fault has been triggered."""
 
-    def ruled_row(self) -> Row | None:
+    def row_matched_by_rule(self) -> Row | None:
         """Return a captured request that was matched by a fault injection rule, or None if there is no such request."""
         return next((row for row in self.rows if row.rule is not None and row.api), None)
 

@@ -17,7 +17,7 @@ from kafkalab.testing.audit.plans import NO_FAULT
 from kafkalab.testing.audit.progress import WRITING, Work
 from kafkalab.testing.audit.runs import Run, Strike
 
-EARLY_SHARE: Final = 0.8
+EARLY_EXIT_FRACTION: Final = 0.8
 """If an application exits before this fraction of the fault-free run's duration has passed, the exit is attributed to the fault. This
 applies only if the application was still running at the end of the fault-free run.
 """
@@ -97,7 +97,7 @@ def judge_baseline(run: Run) -> Case:
     return Case(NO_FAULT, AuditVerdict.FAILED, text, run)
 
 
-def api_to_strike(fault: Fault, baseline: Run) -> str | None:
+def trigger_api(fault: Fault, baseline: Run) -> str | None:
     """Return the API to use as the fault's trigger, or None if the application uses no suitable API. The fault is injected at the first
     request to that API.
     """
@@ -155,7 +155,7 @@ def _verdict_after_fault(fault: AnyFault, run: Run, strike: Strike, baseline: Ru
         if isinstance(fault, Fault) and fault.may_stop:
             return AuditVerdict.STOPPED, f"{exited}. This is acceptable for a fenced producer."
         return AuditVerdict.FAILED, f"{exited}."
-    if baseline.status is None and run.worked_s < EARLY_SHARE * baseline.worked_s:
+    if baseline.status is None and run.worked_s < EARLY_EXIT_FRACTION * baseline.worked_s:
         return AuditVerdict.FAILED, f"{exited}. Without a fault it keeps running."
     # Count a clean exit after a restart as a recovery, because the restarted job may have no work left.
     if strike.recovery_s is not None or strike.work is Work.ANY:

@@ -35,7 +35,7 @@ def run(call: ToolCall) -> int:
     return files.run(_options(call))
 
 
-def is_wrong_usage(words: Sequence[str]) -> bool:
+def is_usage_error(words: Sequence[str]) -> bool:
     """Whether ``kafkalab dump-log`` would reject this command line as a usage error."""
     try:
         parse(COMMAND, words, call := ToolCall(OWN_PROGRAM))

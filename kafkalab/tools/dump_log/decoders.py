@@ -42,7 +42,7 @@ _CONTROL_SCHEMAS: Final[dict[ControlType, tuple[str, tuple[Schema, ...]]]] = {
 }
 
 
-def control_words(record: Record) -> str:
+def control_record_text(record: Record) -> str:
     """Format the content of a control record as text."""
     try:
         control = decode_key(record.key)

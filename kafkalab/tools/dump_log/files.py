@@ -31,7 +31,7 @@ from kafkalab.engine.log.segments.segment import (
 )
 from kafkalab.engine.record.batch import NO_SEQUENCE, SEQUENCE_MAX, Record
 from kafkalab.engine.record.compression import Codec
-from kafkalab.tools.dump_log.decoders import DECODERS, DECODERS_BY_TOPIC, Decode, class_decoder, control_words
+from kafkalab.tools.dump_log.decoders import DECODERS, DECODERS_BY_TOPIC, Decode, class_decoder, control_record_text
 from kafkalab.tools.frame.java import show
 from kafkalab.tools.frame.terminal import escape_controls
 
@@ -292,7 +292,7 @@ class _Dump:
                 "headerKeys": [name for name, _ in record.headers],
             }
             if header.is_control:
-                fields["control"] = control_words(record)
+                fields["control"] = control_record_text(record)
         if decode is not None and not header.is_control:
             fields |= {name: text for name, text in zip(("key", "payload"), decode(record), strict=True) if text is not None}
         return fields

@@ -46,14 +46,14 @@ class ZnodeCall:
     def version(self) -> int:
         return self.options.get("v", wire.ANY_VERSION)
 
-    def ask(self, op: OpCode, path: str | None = None, *, passed_over: int = ZkCode.OK, **fields: object) -> ZkReply:
+    def ask(self, op: OpCode, path: str | None = None, *, ignored_error: int = ZkCode.OK, **fields: object) -> ZkReply:
         """Send a request for ``path``, which defaults to the command's path.
 
-        :raises ToolError: for any error code other than ``passed_over``.
+        :raises ToolError: for any error code other than ``ignored_error``.
         """
         path = self.words[0] if path is None else path
         reply = self.session.ask(ZkRequest(op, path, watch="w" in self.options, **fields))  # type: ignore[arg-type]
-        if reply.error in (ZkCode.OK, passed_over):
+        if reply.error in (ZkCode.OK, ignored_error):
             return reply
         hint = None
         if reply.error == ZkCode.CONNECTION_LOSS:
@@ -72,7 +72,7 @@ class ZnodeCall:
         waiting = [self.words[0]]
         while waiting:
             parent = waiting.pop()
-            names = self.ask(OpCode.GET_CHILDREN, parent, passed_over=ZkCode.NO_NODE).children
+            names = self.ask(OpCode.GET_CHILDREN, parent, ignored_error=ZkCode.NO_NODE).children
             children = [f"{parent.rstrip('/')}/{name}" for name in sorted(names)]
             yield from children
             waiting += reversed(children)
@@ -164,7 +164,7 @@ def _delete_all(command: ZnodeCall) -> None:
     if command.words[0] == "/":
         raise ToolError("Arguments are not valid : /", hint="The root cannot be deleted. Delete its child znodes individually.")
     for path in reversed(list(command.subtree())):
-        command.ask(OpCode.DELETE, path, passed_over=ZkCode.NO_NODE)
+        command.ask(OpCode.DELETE, path, ignored_error=ZkCode.NO_NODE)
 
 
 def _get_acl(command: ZnodeCall) -> None:

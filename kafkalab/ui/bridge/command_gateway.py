@@ -23,7 +23,7 @@ from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError, Port
 from kafkalab.lab.plan.own_addresses import network_address
 from kafkalab.ui.bridge.calls import Call, Several, link_of
 from kafkalab.ui.language import ENGLISH, current_language, tr, tr_message
-from kafkalab.ui.model.connecting import WayIn, ways_in
+from kafkalab.ui.model.connecting import ConnectionInstructions, ways_in
 from kafkalab.ui.model.core.links import Link
 
 if TYPE_CHECKING:
@@ -192,7 +192,7 @@ class CommandGateway(QObject):
         except HostError:
             return ClusterAccess()
 
-    def ways_in(self) -> tuple[WayIn, ...]:
+    def ways_in(self) -> tuple[ConnectionInstructions, ...]:
         """The addresses for local and remote clients. Empty until the cluster has started."""
         try:
             return ways_in(self._host.reach, network_address=network_address(), platform=sys.platform)

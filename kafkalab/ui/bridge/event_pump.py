@@ -130,7 +130,7 @@ class EventPump(QObject):
             self.pump_once()
 
 
-def _wait_for_telemetry(reader: HubReader, news_came: SignalInstance, stopped: threading.Event, signalling: threading.Lock) -> None:
+def _wait_for_telemetry(reader: HubReader, telemetry_arrived: SignalInstance, stopped: threading.Event, signalling: threading.Lock) -> None:
     """Wait for new telemetry on a background thread, and notify the Qt thread when any arrives.
 
     This function holds no reference to the :class:`EventPump`, because the pump must be deleted in the Qt thread and may be deleted as soon
@@ -140,4 +140,4 @@ def _wait_for_telemetry(reader: HubReader, news_came: SignalInstance, stopped: t
         if reader.wait_changed(NEWS_WAIT_S):
             with signalling:
                 if not stopped.is_set():
-                    news_came.emit()
+                    telemetry_arrived.emit()

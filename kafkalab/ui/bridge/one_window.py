@@ -18,7 +18,7 @@ from PySide6.QtNetwork import QLocalServer, QLocalSocket
 _log = logging.getLogger(__name__)
 
 RAISE: Final = b"raise\n"
-ANSWER_MS: Final = 1_000
+CONNECT_TIMEOUT_MS: Final = 1_000
 """The timeout for connecting to another app instance. One second is enough, because the operating system accepts the connection even if
 that instance is busy.
 """
@@ -83,11 +83,11 @@ def raise_window(folder: Path) -> bool:
 def _tell(folder: Path, message: bytes) -> bool:
     connection = QLocalSocket()
     connection.connectToServer(socket_name(folder))
-    if not connection.waitForConnected(ANSWER_MS):
+    if not connection.waitForConnected(CONNECT_TIMEOUT_MS):
         return False
     if message:
         connection.write(message)
-        connection.waitForBytesWritten(ANSWER_MS)
+        connection.waitForBytesWritten(CONNECT_TIMEOUT_MS)
     connection.disconnectFromServer()
     return True
 

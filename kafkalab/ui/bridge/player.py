@@ -136,7 +136,7 @@ class Player(QObject):
     def _switch(self, at_ms: float | None) -> None:
         self._timer.stop()
         self._replay = None if at_ms is None else Replay(self.history, at_ms)
-        self.shown.stand_for(self.history.live if self._replay is None else self._replay.model)
+        self.shown.share_state_with(self.history.live if self._replay is None else self._replay.model)
         self.jumped.emit()
         self.pace_changed.emit()
         self.played.emit(self.shown.jump())

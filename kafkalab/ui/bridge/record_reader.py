@@ -59,7 +59,7 @@ class RecordReader(QObject):
         assert self.process is not None
         number = next(self._numbers)
         listing = self.listings[number] = RemoteListing(self, self.process, number, query, listener)
-        listing.ask("open", query, rows, then=lambda mistake: listener.on_mistake(listing, mistake) if mistake else None)
+        listing.ask("open", query, rows, then=lambda mistake: listener.on_filter_error(listing, mistake) if mistake else None)
         return listing
 
     def post(self, call: Callable[[], object]) -> None:
@@ -94,7 +94,7 @@ class ListingListener(Protocol):
 
     def on_status(self, listing: RemoteListing, status: Status) -> None: ...
 
-    def on_mistake(self, listing: RemoteListing, mistake: str) -> None:
+    def on_filter_error(self, listing: RemoteListing, mistake: str) -> None:
         """Called when the query's filter is invalid."""
 
     def on_failure(self, listing: RemoteListing, reason: str) -> None: ...

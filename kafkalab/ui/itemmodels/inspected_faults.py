@@ -6,7 +6,7 @@ from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Node
-from kafkalab.ui.model.core.faults import TroubledLink, describe_direction, describe_offset, pair_of, party_name
+from kafkalab.ui.model.core.faults import FaultyLink, describe_direction, describe_offset, pair_of, party_name
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
@@ -65,5 +65,5 @@ def inspect_link(model: ClusterModel, link: Link) -> Inspection | None:
     return shown
 
 
-def _marked(link: TroubledLink, words: str) -> str:
+def _marked(link: FaultyLink, words: str) -> str:
     return f"{'✕' if link.is_cut else '▲'} {words}"

@@ -390,13 +390,13 @@ class ClusterModel:
 
     def alias(self) -> ClusterModel:
         """Create a second model object that shares this model's state. Views can keep a permanent reference to that object, because
-        :meth:`stand_for` can later point it at another model.
+        :meth:`share_state_with` can later point it at another model.
         """
         alias = object.__new__(type(self))
-        alias.stand_for(self)
+        alias.share_state_with(self)
         return alias
 
-    def stand_for(self, other: ClusterModel) -> None:
+    def share_state_with(self, other: ClusterModel) -> None:
         """Share all attributes with ``other`` from now on. Unlike a proxy object, this adds no overhead to attribute access."""
         self.__dict__ = other.__dict__
 
@@ -413,7 +413,7 @@ class ClusterModel:
             node_id, is_broker=is_broker, is_controller=is_controller, is_zookeeper=is_zookeeper, address=address, now_ms=self.now_ms
         )
 
-    def forget_timeline(self) -> None:
+    def clear_timeline(self) -> None:
         """Clear the timeline. The next :meth:`apply` call includes the removed rows in its change set."""
         self._timeline.clear()
 
@@ -640,7 +640,7 @@ class ClusterModel:
             ordered,
             quorum_leader=-1 if ensemble and ensemble.leader_id < 0 else self.controller_id,
             had_quorum=self._quorum_tracker.had_leader or self._ensemble_tracker.had_controller,
-            is_majority_away=0 < len(voters) <= 2 * sum(self._nodes.is_away(node.node_id) for node in voters),
+            is_majority_unavailable=0 < len(voters) <= 2 * sum(self._nodes.is_away(node.node_id) for node in voters),
             under_replicated=self._counted(self.under_replicated),
             leaderless=leaderless,
             waiting=self._counted(self.waiting),

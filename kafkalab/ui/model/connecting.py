@@ -23,7 +23,7 @@ OWN_SECURITY_TIP: Final = translatable("Clients also need security.protocol={pro
 
 
 @dataclass(frozen=True, slots=True)
-class WayIn:
+class ConnectionInstructions:
     """Connection instructions for clients in one location, such as a container."""
 
     origin: str  # where the clients run
@@ -34,59 +34,67 @@ class WayIn:
     """A copyable command that enables access for these clients."""
 
 
-def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, platform: str) -> tuple[WayIn, ...]:
+def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, platform: str) -> tuple[ConnectionInstructions, ...]:
     """Connection instructions for this machine, for a container and for a remote machine.
 
     :param platform: as in ``sys.platform``. Docker Desktop, on macOS and Windows, lets containers reach the host's loopback interface.
     """
     if not listeners:
         return ()
-    here = WayIn(tr("This machine"), listeners[0].bootstrap_servers, tr("Works with any Kafka client, in any programming language."))
+    here = ConnectionInstructions(
+        tr("This machine"), listeners[0].bootstrap_servers, tr("Works with any Kafka client, in any programming language.")
+    )
     # Command-line options can configure only a single listener. Multiple listeners have to be configured in the settings.
     has_options = sum(listener.name != OWN_LISTENER for listener in listeners) == 1
     ways = (here, _container(listeners, platform), _other_machine(listeners, network_address))
     return tuple(_with_fix_hint(way, has_options) for way in ways)
 
 
-def _container(listeners: Sequence[ListenerReach], platform: str) -> WayIn:
+def _container(listeners: Sequence[ListenerReach], platform: str) -> ConnectionInstructions:
     origin = tr("A container on this machine")
     by_name = next((listener for listener in listeners if _host(listener) in NAMES_IN_CONTAINERS), None)
     if by_name is not None and (by_name.is_wide or platform != LINUX):
         name = _host(by_name)
         if name == DOCKER and platform == LINUX:
             note = tr("On Linux, this hostname resolves only if you start the container with:")
-            return WayIn(origin, by_name.bootstrap_servers, note, f"--add-host={DOCKER}:host-gateway")
-        return WayIn(origin, by_name.bootstrap_servers, tr("Containers use this hostname to reach the host machine."))
+            return ConnectionInstructions(origin, by_name.bootstrap_servers, note, f"--add-host={DOCKER}:host-gateway")
+        return ConnectionInstructions(origin, by_name.bootstrap_servers, tr("Containers use this hostname to reach the host machine."))
     if by_name is not None:
         note = tr("Brokers advertise {host}, but only accept connections from this machine.").format(host=_host(by_name))
-        return WayIn(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {_host(by_name)}")
+        return ConnectionInstructions(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {_host(by_name)}")
     if (open_one := _open(listeners)) is not None:
-        return WayIn(
+        return ConnectionInstructions(
             origin, open_one.bootstrap_servers, tr("Containers can use the same address as other machines, unless a firewall blocks them.")
         )
     note = tr("Brokers advertise {host}. Inside a container, that address refers to the container itself.").format(host=_host(listeners[0]))
-    return WayIn(origin, "", note, f"{START} --host 0.0.0.0" if platform == LINUX else f"{START} --advertised-host {DOCKER}")
+    return ConnectionInstructions(
+        origin, "", note, f"{START} --host 0.0.0.0" if platform == LINUX else f"{START} --advertised-host {DOCKER}"
+    )
 
 
-def _other_machine(listeners: Sequence[ListenerReach], network_address: str | None) -> WayIn:
+def _other_machine(listeners: Sequence[ListenerReach], network_address: str | None) -> ConnectionInstructions:
     origin = tr("Another machine, a virtual machine or WSL")
     if (open_one := _open(listeners)) is not None:
-        return WayIn(origin, open_one.bootstrap_servers, tr("You may need to allow the connection in this machine's firewall."))
+        return ConnectionInstructions(
+            origin, open_one.bootstrap_servers, tr("You may need to allow the connection in this machine's firewall.")
+        )
     wide = next((listener for listener in listeners if listener.is_wide), None)
     if wide is None:
-        return WayIn(origin, "", tr("Brokers only accept connections from this machine."), f"{START} --host 0.0.0.0")
+        return ConnectionInstructions(origin, "", tr("Brokers only accept connections from this machine."), f"{START} --host 0.0.0.0")
     note = tr("Remote clients can reach the brokers, but the brokers advertise {host}.").format(host=_host(wide) or tr("no address"))
     if network_address is None:
-        return WayIn(origin, "", tr("{note} This machine is not connected to a network.").format(note=note))
-    return WayIn(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {network_address}")
+        return ConnectionInstructions(origin, "", tr("{note} This machine is not connected to a network.").format(note=note))
+    return ConnectionInstructions(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {network_address}")
 
 
-def _with_fix_hint(way: WayIn, has_options: bool) -> WayIn:
+def _with_fix_hint(way: ConnectionInstructions, has_options: bool) -> ConnectionInstructions:
     if way.address or not way.command:
         return way
     if has_options:
-        return WayIn(way.origin, "", tr("{note} To allow these clients, start KafkaLab with:").format(note=way.note), way.command)
-    return WayIn(
+        return ConnectionInstructions(
+            way.origin, "", tr("{note} To allow these clients, start KafkaLab with:").format(note=way.note), way.command
+        )
+    return ConnectionInstructions(
         way.origin,
         "",
         tr("{note} To allow these clients, add an entry to the listeners and advertised.listeners configs.").format(note=way.note),

@@ -146,7 +146,7 @@ class WindowContext(QObject):
         """Whether the UI shows a past state. Always true for a recording file."""
         return self.player.is_past
 
-    def why_not_present(self) -> str:
+    def live_only_message(self) -> str:
         """The message shown while rewinding by views that support only live data. Empty while the UI is live."""
         if not self.has_cluster:
             return tr("This data is not included in recordings. It requires a running cluster.")
@@ -210,7 +210,7 @@ class WindowContext(QObject):
             return content
 
         tab = Tab(key, title, build_content, order, help_page)
-        tab.why_not = lambda: self.why_not_present() if tab.asks_cluster and not self.has_cluster else self._why_no_page(page, key)
+        tab.why_not = lambda: self.live_only_message() if tab.asks_cluster and not self.has_cluster else self._why_no_page(page, key)
         self.stage.add_tab(page, tab)
         self._tab_of.update(dict.fromkeys(shows, (page, key)))
         return tab

@@ -76,7 +76,7 @@ def _by_importance(name: str, differences: set[int]) -> list[int]:
     return sorted(range(len(name)), key=lambda position: (distances.get(position, len(name)), -position))
 
 
-def fit_remarked_name(text: str, remark: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+def fit_annotated_name(text: str, remark: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Fit a name and its trailing annotation into the given width. The annotation is dropped before the name is shortened, because eliding
     them as one string could produce what looks like a different name.
     """

@@ -53,7 +53,7 @@ def format_bytes(value: float) -> str:
     return f"{number} {unit}"
 
 
-def with_units_bound(text: str) -> str:
+def with_nonbreaking_units(text: str) -> str:
     """Put a non-breaking space between each number and its unit, for use in word-wrapped labels."""
     return re.sub(r"(?<=\d) (?=(?:[kMGT]?B|ms|s|min|h|d)(?![A-Za-z])|%)", "\u00a0", text)
 

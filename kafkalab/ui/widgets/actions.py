@@ -62,7 +62,7 @@ class Action:
     """
 
     @property
-    def needs_present(self) -> bool:
+    def needs_live_cluster(self) -> bool:
         """Whether the action needs the live cluster, and is therefore disabled while the UI shows an earlier time."""
         return not (
             self.only_shows
@@ -126,7 +126,7 @@ class ActionRegistry(QObject):
         for action, shown in self._actions.values():
             if action.label is not None:
                 shown.setText(caption(action.label()))
-            reason = (in_past if in_past and action.needs_present else "") or self.restriction(action.id) or action.why_not()
+            reason = (in_past if in_past and action.needs_live_cluster else "") or self.restriction(action.id) or action.why_not()
             shown.setVisible(action.is_offered())
             shown.setEnabled(not reason)
             shown.setToolTip(visible_lines(reason or _tip_of(action)))

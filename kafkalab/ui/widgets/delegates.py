@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QAbstractItemView, QStyle, QStyleOptionViewItem
 
 from kafkalab.ui.itemmodels.roles import LEFT, Cell, ColourRole, GlyphRole, MonoRole, NameRole, RemarkRole, ToneRole
 from kafkalab.ui.model.core.states import Tone
-from kafkalab.ui.theme.eliding import fit_remarked_name, fit_sentence
+from kafkalab.ui.theme.eliding import fit_annotated_name, fit_sentence
 from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.theme.plain_text import visible
@@ -50,7 +50,7 @@ def _cell_of(model: QAbstractItemModel, index: _Index) -> Cell:
 @lru_cache(maxsize=4_096)
 def _fitted(text: str, remark: str, is_mono: bool, is_name: bool, width: int) -> str:
     metrics = QFontMetrics(mono_font() if is_mono else ui_font())
-    return fit_remarked_name(text, remark, metrics, width) if is_name else fit_sentence(text, metrics, width)
+    return fit_annotated_name(text, remark, metrics, width) if is_name else fit_sentence(text, metrics, width)
 
 
 _colour = lru_cache(maxsize=None)(QColor.fromString)

@@ -20,7 +20,7 @@ DOTS_APART_PX: Final = 3
 BELOW_BASELINE_PX: Final = 2
 
 
-class TermAsked(NamedTuple):
+class TermRequest(NamedTuple):
     """A request to show a glossary card. See :func:`show_term`."""
 
     term_id: str
@@ -33,7 +33,7 @@ class TermAsked(NamedTuple):
 class TermGuide(QObject):
     """A child of the main window that routes requests from widgets and dialogs to the glossary feature."""
 
-    asked = Signal(object)  # emits a TermAsked
+    asked = Signal(object)  # emits a TermRequest
 
 
 def show_term(widget: QWidget, term_id: str, area: QRect | None = None, *, remark: str = "", focus: bool = False) -> None:
@@ -47,7 +47,7 @@ def show_term(widget: QWidget, term_id: str, area: QRect | None = None, *, remar
         main = above
     if (guide := main.findChild(TermGuide, options=Qt.FindChildOption.FindDirectChildrenOnly)) is not None:
         area = QRect(widget.mapFromGlobal(QCursor.pos()) - QPoint(8, 8), QSize(16, 16)) if area is None else area
-        guide.asked.emit(TermAsked(term_id, widget, area, remark, focus))
+        guide.asked.emit(TermRequest(term_id, widget, area, remark, focus))
 
 
 class TermPlaces(QObject):

@@ -74,7 +74,7 @@ class RunningConsumer(RunningProgram):
         elif error.fatal() or error.code() == KafkaError._FATAL:
             raise KafkaException(error)
         else:
-            self.take_error(error)
+            self.record_error(error)
         return error is None
 
     def _commit(self, consumer: Consumer) -> None:
@@ -87,7 +87,7 @@ class RunningConsumer(RunningProgram):
         try:
             consumer.commit(asynchronous=False)
         except KafkaException as e:
-            self.take_error(e.args[0])
+            self.record_error(e.args[0])
 
     def _abandon(self) -> None:
         """Handle lost partitions. Another member already owns them, and will read the uncommitted records again."""

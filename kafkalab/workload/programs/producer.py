@@ -91,11 +91,11 @@ class RunningProducer(RunningProgram):
                 if self._may_wait():
                     return
                 self._failed += 1
-                self.take_error(KafkaError(KafkaError._QUEUE_FULL, "No room in the buffer within max.block.ms"))
+                self.record_error(KafkaError(KafkaError._QUEUE_FULL, "No room in the buffer within max.block.ms"))
             except KafkaException as e:
                 self._is_blocked = False
                 self._failed += 1
-                self.take_error(e.args[0])
+                self.record_error(e.args[0])
             self._waits_since_s = None
             self._handed_over += 1
             if transaction_records:
@@ -127,7 +127,7 @@ class RunningProducer(RunningProgram):
             self._count(number, message.partition() or 0, message.key())
         else:
             self._failed += 1
-            self.take_error(error)
+            self.record_error(error)
 
     def counts(self) -> ProgramReport:
         return replace(

@@ -22,17 +22,17 @@ class ProgramRoster:
     """A thread-safe list of built-in clients. Only :meth:`close` blocks. Starting a client is deferred until a later :meth:`advance` call.
 
     :param on_command: called after each command, in the calling thread.
-    :param on_order: called when a text command acts on a client, with that client as its argument.
+    :param on_text_command: called when a text command acts on a client, with that client as its argument.
     """
 
     def __init__(
         self,
         access: Callable[[], ClusterAccess],
         on_command: Callable[[], object] = lambda: None,
-        on_order: Callable[[ClientProgram], object] = lambda program: None,
+        on_text_command: Callable[[ClientProgram], object] = lambda program: None,
     ) -> None:
         self.access = access
-        self.on_order = on_order
+        self.on_text_command = on_text_command
         self.all: tuple[ClientProgram, ...] = ()
         self.closed = threading.Event()
         self._on_command = on_command

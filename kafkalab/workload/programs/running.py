@@ -47,7 +47,7 @@ class RunningProgram(ABC):
             "bootstrap.servers": ",".join(bootstrap_servers.split(",")[: spec.number("bootstrap_addresses") or None]),
             **BUILT_IN_CONFIG,
             "allow.auto.create.topics": False,
-            "error_cb": self.take_error,
+            "error_cb": self.record_error,
             # Silence librdkafka's log. Lost connections are expected here, and error_cb already reports them to the UI.
             "log_level": 0,
             # Detect restarted brokers and new partitions quickly, so that the user does not have to wait to see the client react.
@@ -99,7 +99,7 @@ class RunningProgram(ABC):
         keep = heappush if len(self._recent) < RECENT_RECORDS_MAX else heappushpop
         keep(self._recent, RecentRecord(number, partition, (key or b"")[:KEY_SHOWN_BYTES_MAX].decode(errors="replace")))
 
-    def take_error(self, error: KafkaError) -> None:
+    def record_error(self, error: KafkaError) -> None:
         """Record the most recent error."""
         self._error, self._error_at_ms = f"{error.name().lstrip('_')}: {error.str()}", time.time() * 1000
 

@@ -20,4 +20,4 @@ class ProgramThread(threading.Thread):
         try:
             self.program.run()
         except KafkaException as e:
-            self.program.take_error(e.args[0])
+            self.program.record_error(e.args[0])

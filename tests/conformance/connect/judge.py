@@ -26,7 +26,7 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.connect.connectors import Connector
 from kafkalab.connect.rest import WorkerApi
-from kafkalab.connect.watcher import ConnectState, ConnectWatcher, WorkerSighting
+from kafkalab.connect.watcher import ConnectState, ConnectWatcher, WorkerGroupInfo
 from kafkalab.engine.common.passwords import MASK
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.engine.telemetry.levels import GroupKey
@@ -76,7 +76,7 @@ class ConnectTrial:
         self._levels.update(self.telemetry.drain()[1])
         group = self._levels.get(GroupKey(WORKERS_GROUP))
         urls = [member.worker_url for member in (group.members if group else ()) if member.worker_url]
-        return self._watcher.look(WorkerSighting(urls, [*self._lab.describe().topics]))
+        return self._watcher.look(WorkerGroupInfo(urls, [*self._lab.describe().topics]))
 
     def await_tasks(self, what: str) -> None:
         """Wait until the surviving workers run all tasks and report the same state as the internal topics."""

@@ -7,7 +7,7 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
-from kafkalab.connect.watcher import ConnectWatcher, WorkerSighting
+from kafkalab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.lab.java.guard import GUARD_CLASS, authorization, guard_jar, with_guard
 from kafkalab.testing.defaults import TEST_SETTINGS
@@ -56,7 +56,7 @@ def test_the_workers_of_a_secure_cluster_require_a_password_and_still_cooperate(
         wait_for(lambda: sink.read_text() == "a line\n", "the copied line")
 
         with KafkaClient(access.bootstrap_servers, "watcher", security=access.security) as client:
-            sighting = WorkerSighting([f"{leader}/", f"{follower}/"], (), logins={leader: access.login})
+            sighting = WorkerGroupInfo([f"{leader}/", f"{follower}/"], (), logins={leader: access.login})
             state = ConnectWatcher(client, "connect-cluster").look(sighting)
         assert [worker.url for worker in state.workers if worker.version] == [f"{leader}/"]
         assert state.connectors.keys() == {"source", "sink"}

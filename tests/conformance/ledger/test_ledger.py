@@ -203,11 +203,11 @@ def test_aborted_records_and_the_gaps_of_compaction_are_not_fetched_again(lab: L
 
 
 def test_a_deleted_topic_and_a_cleared_ledger_begin_again(lab: Lab, topic: str) -> None:
-    for begin_anew in (lab.clear_ledger, lambda: (lab.delete_topic(topic), lab.create_topic(topic, partitions=1))):
+    for start_again in (lab.clear_ledger, lambda: (lab.delete_topic(topic), lab.create_topic(topic, partitions=1))):
         with Wire(lab.bootstrap_servers, "shop") as wire:
             wire.ask(produce(topic, b"a"))
         assert lab.ledger(topic).acknowledged == 1
-        begin_anew()
+        start_again()
         assert (summary(lab.ledger(topic)), lab.ledger(topic).producers) == ((0, 0, 0, 0, 0), {})
     with pytest.raises(HostError, match="Topic None does not exist"):
         lab.ledger(None)  # type: ignore[arg-type]

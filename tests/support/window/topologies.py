@@ -13,7 +13,7 @@ from typing import Final, cast
 
 from kafkalab import Lab
 from kafkalab.engine.telemetry.streams import ProcessorFacts, SubtopologyFacts
-from kafkalab.ui.features.streams.graph import GLOBAL, GraphNode, TopologyClues
+from kafkalab.ui.features.streams.graph import GLOBAL, GraphNode, TopologyInputs
 from kafkalab.ui.features.streams.layout import GraphLayout
 from kafkalab.ui.features.streams.tab import TopologyTab
 from kafkalab.ui.model.core.links import Link
@@ -113,7 +113,7 @@ def described(text: str) -> Picture:
     return {*nodes.values(), *(node for edge in edges for node in edge)}, edges
 
 
-def random_topology(rng: Random, processors: int, parts: int) -> TopologyClues:
+def random_topology(rng: Random, processors: int, parts: int) -> TopologyInputs:
     """Generate chains that branch and merge, with a store at every fifth processor. Each subtopology feeds the next, and the last feeds a
     random one.
     """
@@ -132,4 +132,4 @@ def random_topology(rng: Random, processors: int, parts: int) -> TopologyClues:
             facts.append(ProcessorFacts(name, role, str(part), topics, stores.get(name, ()), tuple(sorted(following))))
         changelogs = tuple(sorted({f"app-{store}-changelog" for (store,) in stores.values()}))
         subtopologies.append(SubtopologyFacts(str(part), (f"topic-{part}",), changelogs=changelogs))
-    return TopologyClues("app", tuple(subtopologies), tuple(facts))
+    return TopologyInputs("app", tuple(subtopologies), tuple(facts))

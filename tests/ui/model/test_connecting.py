@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalab.engine.common.endpoints import ListenerReach
-from kafkalab.ui.model.connecting import WayIn, ways_in
+from kafkalab.ui.model.connecting import ConnectionInstructions, ways_in
 
 NETWORK = "192.168.1.5"
 USUAL = ListenerReach("PLAINTEXT", "localhost", "127.0.0.1:9092,127.0.0.1:9093", is_wide=False, serves_this_machine=True)
@@ -16,7 +16,7 @@ def to_others(told: str, *, is_wide: bool = True) -> ListenerReach:
     return ListenerReach("PLAINTEXT", "0.0.0.0" if is_wide else "localhost", f"{told}:9092", is_wide=is_wide, serves_this_machine=False)
 
 
-def ways(*listeners: ListenerReach, platform: str = "linux", network: str | None = NETWORK) -> tuple[WayIn, ...]:
+def ways(*listeners: ListenerReach, platform: str = "linux", network: str | None = NETWORK) -> tuple[ConnectionInstructions, ...]:
     return ways_in(listeners, network_address=network, platform=platform)
 
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalab.ui.features.topics.topic_dialogs import name_fault, parse_configs
+from kafkalab.ui.features.topics.topic_dialogs import parse_configs, topic_name_error
 
 
 @pytest.mark.parametrize("name", ["orders", "a.b-c_d", "x" * 249])
 def test_good_names(name: str) -> None:
-    assert name_fault(name, {"clicks"}) == ""
+    assert topic_name_error(name, {"clicks"}) == ""
 
 
 @pytest.mark.parametrize(
@@ -24,7 +24,7 @@ def test_good_names(name: str) -> None:
     ],
 )
 def test_invalid_names_are_reported(name: str, part: str) -> None:
-    assert part in name_fault(name, {"clicks", "a.b"})
+    assert part in topic_name_error(name, {"clicks", "a.b"})
 
 
 def test_configs_are_lines() -> None:

@@ -53,7 +53,7 @@ def test_no_topic_has_nearly_the_hue_of_lost_records(fill: str) -> None:
 
 
 def test_a_line_does_not_break_between_a_number_and_its_unit() -> None:
-    bound = formats.with_units_bound("50 % in 6 d 23 h, or at 1.07 GB. 3 segments")
+    bound = formats.with_nonbreaking_units("50 % in 6 d 23 h, or at 1.07 GB. 3 segments")
     assert bound.replace("\u00a0", "_") == "50_% in 6_d 23_h, or at 1.07_GB. 3 segments"
 
 

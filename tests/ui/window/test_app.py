@@ -93,8 +93,8 @@ def test_a_run_over_a_real_cluster(qtbot: QtBot, tmp_path: Path) -> None:
 
         def step() -> None:
             group = model.groups.get("demo-billing")
-            is_at_work = group is not None and group.state == "Stable" and model.produce_rate > 0
-            if "kill" not in seen and is_at_work and model.health.level is HealthLevel.HEALTHY:
+            is_active = group is not None and group.state == "Stable" and model.produce_rate > 0
+            if "kill" not in seen and is_active and model.health.level is HealthLevel.HEALTHY:
                 seen["kill"] = "asked"
                 window.gateway.do(call("kill", 2))
             elif seen.get("kill") == "done" and model.nodes[2].state is NodeState.KILLED and "restart" not in seen:

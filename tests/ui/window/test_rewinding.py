@@ -25,7 +25,7 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import NodeState
 from kafkalab.ui.shell.actions.preferences import PreferencesDialog
-from kafkalab.ui.shell.frame.drops import take_drop
+from kafkalab.ui.shell.frame.drops import handle_drop
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC, TOPICS
 from kafkalab.ui.shell.rewind.past import LENGTH
 from tests.support.window.accessibility import obstacles
@@ -207,12 +207,12 @@ def test_a_saved_recording_opens_by_a_drop_and_a_foreign_file_is_rejected(
     context, path, foreign = scene.window.context, tmp_path / "kill.kafkalab", tmp_path / "foreign.kafkalab"
     recordings.offer(context)
     foreign.write_text("<html>")
-    take_drop(context, [foreign], QPoint())
+    handle_drop(context, [foreign], QPoint())
     qtbot.waitUntil(lambda: "is not a KafkaLab recording" in scene.window.stage.banner.text(), timeout=WAIT_MS)
     save(context, path, contents=False)
     qtbot.waitUntil(lambda: "Saved" in scene.window.stage.banner.text(), timeout=WAIT_MS)
     assert not open_recording(path).about.has_contents
-    take_drop(context, [path], QPoint())
+    handle_drop(context, [path], QPoint())
     qtbot.waitUntil(lambda: bool(recordings.windows), timeout=WAIT_MS)
     window = _read(qtbot, recordings.windows[0])
     assert list(window.cluster.timeline) == list(scene.window.cluster.timeline)

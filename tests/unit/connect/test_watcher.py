@@ -9,7 +9,7 @@ import pytest
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.connect import watcher
-from kafkalab.connect.watcher import ConnectWatcher, WorkerSighting
+from kafkalab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 from kafkalab.engine.common.passwords import MASK
 from tests.support.fakes.connect_worker import FILE_SOURCE, LAB_SETTINGS, PASSWORDS, FakeWorker, write_records
 
@@ -33,7 +33,7 @@ def test_an_address_of_another_machine_is_called_only_when_allowed(lab: Lab, cli
     with FakeWorker(client.metadata().cluster_id) as worker:
         worker.answers[f"GET /connector-plugins/{FILE_SOURCE}/config"] = [{"name": "file", "type": "PASSWORD"}]
         write_records(lab, worker.records, prefix="our-")
-        watch, sighting = ConnectWatcher(client, "workers"), WorkerSighting([worker.url], [*client.metadata().topics])
+        watch, sighting = ConnectWatcher(client, "workers"), WorkerGroupInfo([worker.url], [*client.metadata().topics])
         state = watch.look(sighting)
         assert sorted(state.topics.values()) == ["our-connect-configs", "our-connect-offsets", "our-connect-status"]
         assert [*state.connectors] == ["bad", "src"] and state.workers[0].needs_consent and not worker.calls
@@ -47,7 +47,7 @@ def test_an_address_of_another_machine_is_called_only_when_allowed(lab: Lab, cli
 
 def test_a_worker_of_another_cluster_at_the_address_is_left_alone(client: KafkaClient) -> None:
     with FakeWorker("another") as worker:
-        state = ConnectWatcher(client, "workers").look(WorkerSighting([worker.url, f"{worker.url}x"], ["other-connect-status"]))
+        state = ConnectWatcher(client, "workers").look(WorkerGroupInfo([worker.url, f"{worker.url}x"], ["other-connect-status"]))
         assert [call for call, _ in worker.calls] == ["GET /"] and not state.can_be_called and not state.connectors
         assert "another Kafka cluster" in state.workers[0].problem and "not a valid Connect worker URL" in state.workers[1].problem
 
@@ -55,7 +55,7 @@ def test_a_worker_of_another_cluster_at_the_address_is_left_alone(client: KafkaC
 def test_a_worker_gets_time_to_start_its_rest_api(client: KafkaClient, monkeypatch: pytest.MonkeyPatch) -> None:
     with FakeWorker() as worker:
         worker.answers["GET /"] = 404, {"message": "Not Found"}
-        watch, sighting = ConnectWatcher(client, "workers"), WorkerSighting([worker.url], [])
+        watch, sighting = ConnectWatcher(client, "workers"), WorkerGroupInfo([worker.url], [])
         assert watch.look(sighting).workers == [watcher.ConnectWorker(worker.url)]
         monkeypatch.setattr(watcher, "START_S", 0.0)
         assert watch.look(sighting).workers[0].problem == "Not Found"
@@ -69,5 +69,5 @@ def test_without_the_topics_the_worker_is_asked(client: KafkaClient) -> None:
             "GET /connectors/db/topics": {"db": {"topics": ["rows"]}},
             "GET /connectors/db/offsets": {"offsets": [{"partition": {"table": "t"}, "offset": {"id": 7}}]},
         }
-        found = ConnectWatcher(client, "workers").look(WorkerSighting([worker.url], [], in_focus="db")).connectors["db"]
+        found = ConnectWatcher(client, "workers").look(WorkerGroupInfo([worker.url], [], in_focus="db")).connectors["db"]
         assert (found.tasks[0].trace, found.topics, found.offsets) == (f"{MASK}?", ("rows",), (('{"table": "t"}', '{"id": 7}'),))

@@ -13,7 +13,7 @@ from confluent_kafka.admin import AdminClient, ConfigResource
 from kafkalab import Lab
 from kafkalab.client.features import describe_features
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.features import FINALIZED_AT_FIRST
+from kafkalab.engine.common.features import INITIAL_FEATURE_LEVELS
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 from tests.support.archives import unpack
@@ -108,7 +108,7 @@ def test_a_directory_keeps_its_levels_until_the_upgrade(tmp_path: Path) -> None:
     with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, client_of(lab) as client:
         assert {feature.name: feature.level for feature in describe_features(client)}["metadata.version"] == 30
         assert lab.upgrade().items() >= {"metadata.version": 33, "group.version": 1, "transaction.version": 2}.items()
-        assert {feature.name: feature.level for feature in describe_features(client)}.items() >= FINALIZED_AT_FIRST.items()
+        assert {feature.name: feature.level for feature in describe_features(client)}.items() >= INITIAL_FEATURE_LEVELS.items()
         assert lab.upgrade() == {}
         assert len(values(lab, "orders", 120)) == 120
 

@@ -12,7 +12,7 @@ from kafkalab.lessons.errors import LessonError
 from kafkalab.lessons.outline import LABELS
 from kafkalab.lessons.quantities import QUANTITIES
 from kafkalab.lessons.reader import HEAD_KEYS, STEP_KEYS, read_lesson
-from kafkalab.lessons.settings import WITH_WORDS
+from kafkalab.lessons.settings import STRING_CONFIGS
 from kafkalab.lessons.sights import CONTROLS, PAGES
 from kafkalab.lessons.waits import silent_waits
 from kafkalab.workload.orders import CLIENT_ORDERS
@@ -221,7 +221,7 @@ def test_the_manual_has_the_whole_vocabulary():
         *HEAD_KEYS,
         *STEP_KEYS,
         *(f"{label}:" for label in LABELS),
-        *WITH_WORDS,
+        *STRING_CONFIGS,
         *sights,
     ]
     assert [word for word in words if f"`{word}`" not in MANUAL_PAGE] == []

@@ -12,7 +12,7 @@ from kafkalab import Lab
 from kafkalab.client.security import ClusterAccess
 from kafkalab.lab.command import Call
 from kafkalab.lab.errors import HostError
-from kafkalab.workload.orders import CLIENT_ORDERS, ClientOrders, check_client_order
+from kafkalab.workload.orders import CLIENT_ORDERS, ClientCommands, validate_client_command
 from kafkalab.workload.programs.program import ProgramState
 from kafkalab.workload.programs.roster import ProgramRoster
 from tests.support.waiting import wait_for
@@ -42,12 +42,12 @@ def order_of(line: str) -> Call:
 )
 def test_an_error_is_found_without_a_cluster(line: str, said: str) -> None:
     with pytest.raises(ValueError, match=said):
-        check_client_order(order_of(line))
+        validate_client_command(order_of(line))
 
 
 def test_a_stopped_program_is_listed_replaced_and_removed() -> None:
     roster = ProgramRoster(ClusterAccess)
-    orders = ClientOrders(roster)
+    orders = ClientCommands(roster)
     order_of("start-producer p t stopped compression.type=none rate=3").execute(orders)
     order_of("start-consumer p u stopped").execute(orders)
     assert [(status.spec.kind, status.state) for status in roster.statuses().values()] == [("consumer", ProgramState.STOPPED)]
@@ -77,7 +77,7 @@ def roster(lab: Lab) -> Iterator[ProgramRoster]:
 
 @pytest.fixture
 def give(roster: ProgramRoster) -> Give:
-    return lambda line: order_of(line).execute(ClientOrders(roster))
+    return lambda line: order_of(line).execute(ClientCommands(roster))
 
 
 def read(lab: Lab, topic: str, isolation: str = "read_committed") -> list[Message]:

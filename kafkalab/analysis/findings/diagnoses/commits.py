@@ -46,7 +46,7 @@ class NeverCommits(ClientDiagnosis):
     setting = "enable.auto.commit"
     severity = "hint"
     apis = (ApiKey.FETCH, *_COMMITS)
-    reads_ruled = True
+    includes_faulted_requests = True
     COMMITS_WITHIN_MS: Final = 15_000
     """How long a consumer may go without committing. The value is three times the usual auto-commit interval."""
     AUTO_COMMIT_MS: Final = 7_000
@@ -203,7 +203,7 @@ class CommitsBackwards(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._commits: Recent[tuple[str, str, int], _Commit] = Recent(10_000)
-        self._void_ms: Recent[tuple[str, str], float] = Recent()  # For each group or topic, commits up to this time are ignored
+        self._ignore_until_ms: Recent[tuple[str, str], float] = Recent()  # For each group or topic, commits up to this time are ignored
 
     def on_request(self, seen: Seen) -> None:
         for part in seen.partitions if seen.row.groups else ():
@@ -212,7 +212,7 @@ class CommitsBackwards(ClientDiagnosis):
             group = seen.row.groups[0]
             before = self._commits.get((group, part.topic, part.partition))
             self._commits[group, part.topic, part.partition] = _Commit(part.offset, seen.at_ms, seen.id)
-            void_ms = max(self._void_ms.get(("group", group), 0), self._void_ms.get(("topic", part.topic), 0))
+            void_ms = max(self._ignore_until_ms.get(("group", group), 0), self._ignore_until_ms.get(("topic", part.topic), 0))
             if before is not None and before.at_ms > void_ms and part.offset < before.offset and seen.request.member_id:
                 is_calm = self.cluster.calm_ms >= self.CALM_MS_MIN
                 if not is_calm and self.cluster.library(seen.client) in (*BASED_ON_LIBRDKAFKA, KAFKA_GO):
@@ -230,9 +230,9 @@ class CommitsBackwards(ClientDiagnosis):
         # Once a group is empty, stop comparing against its earlier commits. Its offsets can now be changed by tools or by KafkaLab itself,
         # whose requests are not captured. Use the event's timestamp as the cutoff, because older requests may be processed after the event.
         if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
-            self._void_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
+            self._ignore_until_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
-            self._void_ms["topic", event.topic] = event.at_ms + EVENT_EARLY_MS
+            self._ignore_until_ms["topic", event.topic] = event.at_ms + EVENT_EARLY_MS
 
 
 class _Source(NamedTuple):

@@ -96,9 +96,9 @@ class MaxPollInterval(_Removal):
     def on_request(self, seen: Seen) -> None:
         api = seen.row.api_key
         if api == CLOSED:
-            is_brisk = self.cluster.library(seen.client) in BASED_ON_LIBRDKAFKA
+            closes_quickly = self.cluster.library(seen.client) in BASED_ON_LIBRDKAFKA
             self._infer_from_open_connections(
-                seen.at_ms - (self.LIBRDKAFKA_CLOSES_WITHIN_MS if is_brisk else self.CLOSES_WITHIN_MS), seen.connection
+                seen.at_ms - (self.LIBRDKAFKA_CLOSES_WITHIN_MS if closes_quickly else self.CLOSES_WITHIN_MS), seen.connection
             )
         if (api == ApiKey.OFFSET_COMMIT and not self._leaves) or (request := seen.request) is None:
             return

@@ -133,7 +133,7 @@ class DuplicatesByRetry(ClientDiagnosis):
     setting = "enable.idempotence"
     apis = (ApiKey.PRODUCE,)
     events = (RuleChanged,)
-    reads_ruled = True
+    includes_faulted_requests = True
     PRINTS_MAX: Final = 1_000
     _AFTER_APPEND: Final = (Errors.REQUEST_TIMED_OUT, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND)
 
@@ -188,8 +188,8 @@ class DuplicatesByRetry(ClientDiagnosis):
         is_certain = part.offset >= 0 and not part.error_code
         if row.rule is not None and not is_certain:
             return _SeenWrite(seen.id, is_certain=True, is_excused=False) if self._after_work.get(row.rule.rule_id) else None
-        is_behind_a_loss = row.delivery is Delivery.UNANSWERED and row.cause is ClosingCause.RULE
-        if is_behind_a_loss or (part.error_code and part.error_code not in self._AFTER_APPEND):
+        follows_lost_response = row.delivery is Delivery.UNANSWERED and row.cause is ClosingCause.RULE
+        if follows_lost_response or (part.error_code and part.error_code not in self._AFTER_APPEND):
             return None
         is_calm = row.cause is ClosingCause.CLIENT and self.cluster.calm_ms > self.cluster.now_ms - seen.at_ms
         return _SeenWrite(seen.id, is_certain, is_excused=row.rule is None and not is_calm)
@@ -291,7 +291,7 @@ class _ProducerStart(NamedTuple):
     request: RequestId
 
 
-class FencedByTwin(ClientDiagnosis):
+class FencedByOtherProducer(ClientDiagnosis):
     """Detects a producer that was fenced because another producer started with a newer epoch.
 
     A timeout or restart alone does not trigger this diagnosis.
@@ -365,4 +365,4 @@ def _producer_of(seen: Seen) -> tuple[int, int]:
     return getattr(request, f"{prefix}producer_id", -1), getattr(request, f"{prefix}producer_epoch", -1)
 
 
-DIAGNOSES: Final = (ProducerPerRecord, TinyBatches, DuplicatesByRetry, AcksAllOnOneReplica, FencedByTwin, TransactionTimeout)
+DIAGNOSES: Final = (ProducerPerRecord, TinyBatches, DuplicatesByRetry, AcksAllOnOneReplica, FencedByOtherProducer, TransactionTimeout)

@@ -115,10 +115,10 @@ class HotPartition(ClientDiagnosis):
 
     def _judge(self, topic: str, spread: _Spread) -> None:
         counts = Counter({partition: end - spread.starts.get(partition, 0) for partition, end in self._ends(topic).items()})
-        is_past_sticking = spread.requests > self.STICKY_REQUESTS_MAX and spread.size_bytes > self.STICKY_BYTES_MAX
+        exceeds_sticky_limits = spread.requests > self.STICKY_REQUESTS_MAX and spread.size_bytes > self.STICKY_BYTES_MAX
         has_placeholders = bool(spread.keys) and all(key in self.PLACEHOLDER_KEYS for _, key in spread.keys)
         records_min = self.PLACEHOLDER_RECORDS_MIN if has_placeholders else self.RECORDS_MIN
-        if counts.total() < records_min or not (is_past_sticking or (spread.keys and not spread.has_keyless)):
+        if counts.total() < records_min or not (exceeds_sticky_limits or (spread.keys and not spread.has_keyless)):
             return
         ((hot, count),) = counts.most_common(1)
         share = count / counts.total()

@@ -38,7 +38,7 @@ class RejectedRequest(ClientDiagnosis):
     title = translatable("Request rejected")
     advice = translatable("Make sure that the application handles this error.")
     apis = _WORK_APIS
-    reads_ruled = True
+    includes_faulted_requests = True
     RECOVERS_WITHIN_MS: Final = 10_000
     TOPIC_APPEARS_WITHIN_MS: Final = 2_000
     ATTEMPTS_MIN: Final = 3
@@ -179,7 +179,7 @@ class RejectedConnection(ClientDiagnosis):
     title = translatable("Connection rejected")
     advice = translatable("The client may report only a lost connection or a timeout.")
     apis = (CLOSED, *_WORK_APIS)
-    reads_ruled = True
+    includes_faulted_requests = True
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)

@@ -140,7 +140,7 @@ class AddressNotReached(ClientDiagnosis):
     warns_after_ms = 5_000
     lasts_ms = 0
     apis = EVERY_API
-    reads_ruled = True
+    includes_faulted_requests = True
     CONNECTS_WITHIN_MS: Final = 2_000
     LOOKUPS_MIN: Final = 5
 

@@ -41,7 +41,7 @@ def authorize(access: Access, request: CreateTopicsRequest) -> None:
     topic.
     """
     if not access.allows(AclOperation.CREATE, ResourceType.CLUSTER, audit=False):
-        access.sift_topics(request, AclOperation.CREATE, message="Authorization failed.")
+        access.deny_unauthorized_topics(request, AclOperation.CREATE, message="Authorization failed.")
 
     def visible(row: CreateTopicsResponse.Topic.Body) -> CreateTopicsResponse.Topic.Body:
         if row["error_code"] or access.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, row["name"], audit=False):

@@ -18,7 +18,7 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.elections import is_called_for
+from kafkalab.engine.controller.elections import is_election_needed
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.controller.partition_change import Election
 from kafkalab.engine.protocol.metadata_records import PartitionChangeRecord
@@ -86,7 +86,7 @@ def _elect_one(controller: QuorumController, name: str, partition_id: int, elect
     partition = topic.partitions.get(partition_id)
     if partition is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"No such partition as {name}-{partition_id}")
-    if not is_called_for(election, partition):
+    if not is_election_needed(election, partition):
         raise ApiError(Errors.ELECTION_NOT_NEEDED, _NOT_NEEDED)
     record = controller.elections.change(topic, partition_id, election=election)
     if record is None:

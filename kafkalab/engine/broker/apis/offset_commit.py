@@ -29,7 +29,7 @@ TOPIC_IDS_FROM: Final = 10
 def authorize(access: Access, request: OffsetCommitRequest) -> None:
     """Require Read on the group and on each topic."""
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
-    access.sift_topics(request, AclOperation.READ)
+    access.deny_unauthorized_topics(request, AclOperation.READ)
 
 
 def handle(

@@ -48,7 +48,7 @@ def authorize(access: Access, request: TxnOffsetCommitRequest) -> None:
     """Require Write on the transactional id, and Read on the group and on each topic."""
     access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
-    access.sift_topics(request, AclOperation.READ)
+    access.deny_unauthorized_topics(request, AclOperation.READ)
 
 
 def handle(services: BrokerServices, ctx: RequestContext[TxnOffsetCommitResponse.Body], request: TxnOffsetCommitRequest) -> None:

@@ -129,7 +129,7 @@ class RuleGate:
         if request is None:
             handle(ctx)
             return
-        if behind := self._gaps.behind_gaps(request):
+        if behind := self._gaps.blocked_by_gaps(request):
             request.fail(behind, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
             return
         matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}

@@ -51,7 +51,7 @@ class SequenceGaps:
                 self._gaps[key] = self._clock.call_later(GAP_KEPT_MS, partial(self._close, key))
                 self._changed()
 
-    def behind_gaps(self, request: InterceptedRequest) -> list[RuleSubject]:
+    def blocked_by_gaps(self, request: InterceptedRequest) -> list[RuleSubject]:
         """Return the partitions in a Produce request that must be rejected because the producer's first batch is still missing.
 
         A partition accepts writes again once the producer retries that batch.

@@ -209,7 +209,7 @@ class ClassicGroup:
         return max((member.rebalance_timeout_ms for member in self.members.values()), default=0)
 
     @property
-    def offsets_age_from_ms(self) -> int | None:
+    def retention_start_ms(self) -> int | None:
         """The time from which the group's offset retention period is measured.
 
         -1 means that retention is measured from each offset's commit time. None means that offsets cannot expire in the group's current

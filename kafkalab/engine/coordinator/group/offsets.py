@@ -189,7 +189,7 @@ class GroupOffsets:
         """Return the tombstones for a group's expired offsets, and whether deleting them would leave the group with no offsets."""
         offsets = self._committed.of_group(group.group_id)
         pending = self._pending_keys(group.group_id)
-        age_from_ms = group.offsets_age_from_ms
+        age_from_ms = group.retention_start_ms
         if age_from_ms is None:
             return [], not offsets and not pending
         now_ms = self._clock.wall_ms()

@@ -51,7 +51,7 @@ the response.
 class PrunableLog(Protocol):
     """The interface for deleting the oldest records from a partition led by this broker."""
 
-    def deletion_of_committed(self, tp: TopicPartition) -> Callable[[], None]:
+    def committed_records_deleter(self, tp: TopicPartition) -> Callable[[], None]:
         """Return a function that deletes all records committed so far. Records committed after this call are kept."""
 
 
@@ -253,7 +253,7 @@ class ShareShard:
         self._schedule_prune()
         if self._records <= 2 * len(self._stored):
             return
-        delete = self._pruner.deletion_of_committed(self.context.topic_partition)
+        delete = self._pruner.committed_records_deleter(self.context.topic_partition)
 
         def renewed(answers: dict[SharePartitionKey, StateAnswer]) -> None:
             if not any(answer.error for answer in answers.values()):

@@ -77,7 +77,7 @@ class TransactionCoordinator:
         """The timer that expires unused transactional ids. Like the abort timer, it starts when this broker first becomes the leader of a
         ``__transaction_state`` partition.
         """
-        self._given_up: list[str] = []
+        self._resigned_ids: list[str] = []
         """The transactional ids from shards that have been closed since the last metadata update."""
         self._markers = MarkerSender(clock, leader_of=self._leader_of, send=self._send_markers, on_written=self._markers_written)
         self.runtime: Final = CoordinatorRuntime(
@@ -97,7 +97,7 @@ class TransactionCoordinator:
 
         def give_up(transactional_id: str) -> None:
             self._markers.cancel(transactional_id)
-            self._given_up.append(transactional_id)
+            self._resigned_ids.append(transactional_id)
 
         return TransactionShard(
             context,
@@ -136,12 +136,12 @@ class TransactionCoordinator:
         """Apply a metadata change. If this broker lost leadership of any partitions in the change, their shards have already been closed by
         this point.
         """
-        if self._given_up and any(topic.name == TRANSACTIONS_TOPIC for topic in delta.deleted_topics.values()):
+        if self._resigned_ids and any(topic.name == TRANSACTIONS_TOPIC for topic in delta.deleted_topics.values()):
             # The transaction state topic was deleted, so no other coordinator will take over these transactional ids. Remove their
             # telemetry.
-            for transactional_id in self._given_up:
+            for transactional_id in self._resigned_ids:
                 self._sink.level(TransactionKey(transactional_id), None)
-        self._given_up.clear()
+        self._resigned_ids.clear()
 
     def partition_for(self, transactional_id: str) -> int:
         """Return the ``__transaction_state`` partition that stores a transactional id."""

@@ -37,7 +37,7 @@ process, and out of resources.
 """
 
 
-def lacks_descriptor(error: OSError) -> bool:
+def is_out_of_descriptors(error: OSError) -> bool:
     """Whether the process or the system has too many open files."""
     return error.errno in _NO_DESCRIPTOR or getattr(error, "winerror", None) == 4
 
@@ -51,7 +51,7 @@ def is_temporary(error: OSError) -> bool:
     return error.errno in _TEMPORARY or (sys.platform == "win32" and error.errno == errno.EACCES)
 
 
-def is_of_disk(error: OSError, read_directory: Callable[[], object]) -> bool:
+def is_disk_failure(error: OSError, read_directory: Callable[[], object]) -> bool:
     """Whether the error makes the whole log directory unusable, rather than a single file.
 
     :param read_directory: a function that reads the log directory and raises OSError on failure. It is called only if the error code alone

@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 from typing import Final, ParamSpec, Protocol, TypeVar
 
-from kafkalab.engine.log.disk.disk_errors import is_temporary, lacks_descriptor
+from kafkalab.engine.log.disk.disk_errors import is_out_of_descriptors, is_temporary
 from kafkalab.engine.log.disk.open_files import OpenFilesBudget
 from kafkalab.engine.log.disk.region import Descriptor, FileRegion
 from kafkalab.engine.log.disk.reserve import reserve_space
@@ -233,7 +233,7 @@ class OpenableFile:
             try:
                 return os.dup(self._fd)
             except OSError as error:
-                if not lacks_descriptor(error):
+                if not is_out_of_descriptors(error):
                     raise
                 # Too many files are open, so close this file to free a descriptor for the caller. The file is reopened on its next use.
                 self.close()
@@ -321,7 +321,7 @@ class FileStorage:
             except OSError as error:
                 if not is_temporary(error):
                     raise
-                if lacks_descriptor(error) and self._open_files:
+                if is_out_of_descriptors(error) and self._open_files:
                     self._close_one()
                 elif self._wait is not None and retries < RETRIES_MAX:
                     retries += 1
@@ -479,7 +479,7 @@ class FileStorage:
                     tasks.append((os.fsync, self.retry(os.open, rest.directories[0], os.O_RDONLY)))
                 rest.directories = rest.directories[1:]
         except OSError as error:
-            if not (lacks_descriptor(error) and (tasks or self._syncing_count)):
+            if not (is_out_of_descriptors(error) and (tasks or self._syncing_count)):
                 for _, fd in tasks:
                     os.close(fd)
                 sync.finish(error)

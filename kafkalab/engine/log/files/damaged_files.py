@@ -33,7 +33,7 @@ def chunks_from(file: DataFile, position: int) -> Iterator[bytes]:
         position += len(chunk)
 
 
-def keep_tail(storage: Storage, original: Path, position: int) -> Path:
+def back_up_tail(storage: Storage, original: Path, position: int) -> Path:
     """Copy the end of a file, starting at ``position``, to a ``.damaged`` file. Sync the copy and return its path.
 
     :raises OSError: if the disk fails. In that case the caller must not truncate the original file.

@@ -35,7 +35,7 @@ class DeletedLogs:
         :raises ApiError: KAFKA_STORAGE_ERROR if the disk fails.
         """
         log.rename_for_delete()
-        self._new_logs.sync_name(log)
+        self._new_logs.sync_directory_entry(log)
 
         def remove() -> None:
             del self._delayed[log]

@@ -211,6 +211,6 @@ class LogLoader:
     def _skip_unreadable(self, tp: TopicPartition, directory: Path, error: StorageError) -> None:
         """Skip a log that failed to load because its files are unreadable. Errors that affect the whole log directory are re-raised."""
         is_of_log = isinstance(error, UnreadableLog) or isinstance(error.__cause__, OSError)
-        if not is_of_log or self._failures.is_of_directory(error, directory):
+        if not is_of_log or self._failures.affects_directory(error, directory):
             raise error
         self._events.replica_failed(tp, str(error))

@@ -15,7 +15,7 @@ from typing import Final, Protocol
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.log.compaction.cleaner import LogCleaner
-from kafkalab.engine.log.disk.disk_errors import is_of_disk
+from kafkalab.engine.log.disk.disk_errors import is_disk_failure
 from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.log.manager.broker_logs import BrokerLogs
 from kafkalab.engine.log.manager.deleted_logs import DeletedLogs
@@ -63,12 +63,12 @@ class LogFailures:
         # Failed logs that will be closed on the next event loop iteration.
         self._failing: set[Log] = set()
 
-    def is_of_directory(self, error: StorageError, directory: Path) -> bool:
+    def affects_directory(self, error: StorageError, directory: Path) -> bool:
         """Whether an error raised while opening a log affects the whole log directory, rather than just that log."""
         return isinstance(error.__cause__, OSError) and self._is_disk_failure(error.__cause__, directory)
 
     def _is_disk_failure(self, error: OSError, directory: Path) -> bool:
-        return is_of_disk(error, partial(self._storage.list_dir, directory))
+        return is_disk_failure(error, partial(self._storage.list_dir, directory))
 
     def log_failed(self, log: Log, error: OSError | StorageError) -> None:
         """Take a log offline after an I/O error. If the disk has failed, take the whole log directory offline."""

@@ -242,7 +242,7 @@ class LogManager:
         try:
             log = self._open(replace(closed, topic_id=topic_id), config)
         except StorageError as error:
-            if self._failures.is_of_directory(error, directory):
+            if self._failures.affects_directory(error, directory):
                 self.fail_directory(directory, str(error))
             else:
                 if offline is None or isinstance(error, UnreadableLog):
@@ -334,7 +334,7 @@ class LogManager:
         finally:
             log = self._logs.replicas.pop(tp)
             directory = log.rename_as_stray()
-            self._new_logs.sync_name(log)
+            self._new_logs.sync_directory_entry(log)
         return directory
 
     # --- future replicas ------------------------------------------------------------------------------
@@ -368,7 +368,7 @@ class LogManager:
         try:
             copy = self._open(closed, log.config, future_name=name)
         except StorageError as error:
-            if self._failures.is_of_directory(error, directory):
+            if self._failures.affects_directory(error, directory):
                 self.fail_directory(directory, str(error))
             raise
         self.cleaner.interrupt(tp)
@@ -393,7 +393,7 @@ class LogManager:
         assert new.log_end_offset == old.log_end_offset, "a copy is complete before it is used"
         new.increment_log_start_offset(old.log_start_offset)
         new.promote()
-        self._new_logs.sync_name(new)
+        self._new_logs.sync_directory_entry(new)
         del self._logs.futures[tp]
         self._logs.replicas[tp] = new
         new.config = old.config

@@ -41,7 +41,7 @@ class NewLogs:
         self._gate.shut(log)
         self._unsynced[log] = None
         self._start_syncs()
-        self.sync_name(log)
+        self.sync_directory_entry(log)
 
     def _start_syncs(self) -> None:
         if self._is_syncing_some:
@@ -60,7 +60,7 @@ class NewLogs:
         self._gate.open(log)
         self._start_syncs()
 
-    def sync_name(self, log: Log) -> None:
+    def sync_directory_entry(self, log: Log) -> None:
         """Sync the parent directory of a new or renamed log, so that the log's directory entry is durable. One sync covers all logs that
         were created or renamed before it started.
         """

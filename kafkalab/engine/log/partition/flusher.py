@@ -138,7 +138,7 @@ class LogFlusher:
         """Whether ``flush.messages`` requires a flush."""
         return self._log.log_end_offset - self.recovery_point >= self._log.config.flush_messages
 
-    def flush_in_time(self) -> None:
+    def schedule_flush(self) -> None:
         """Schedule a flush within ``flush.ms``. Called after an append."""
         flush_ms = self._log.config.flush_ms
         if flush_ms != LONG_MAX and not self._timer.is_set:

@@ -154,7 +154,7 @@ class Log(LogFiles):
         next_offset = self.log_end_offset
         for pos, header in iter_headers(data):
             if transaction_version is not None:
-                self.producer_state.check_own(header, data, pos, transaction_version, self.topic_partition)
+                self.producer_state.check_coordinator_batch(header, data, pos, transaction_version, self.topic_partition)
             stamp(stamped, pos, next_offset, leader_epoch)
             next_offset += header.last_offset_delta + 1
         data = bytes(stamped)
@@ -233,7 +233,7 @@ class Log(LogFiles):
         As in Kafka, a flush triggered by ``flush.messages`` delays both the producer's response and the next append.
         """
         if not self._flusher.is_due:
-            self._flusher.flush_in_time()
+            self._flusher.schedule_flush()
         elif self.on_flush_due is None:
             self.flush()
         else:

@@ -18,7 +18,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import Storage, StorageError, UnreadableLog
-from kafkalab.engine.log.files.damaged_files import keep_tail
+from kafkalab.engine.log.files.damaged_files import back_up_tail
 from kafkalab.engine.log.files.directory_names import DELETE_SUFFIX, STRAY_SUFFIX, retired_name
 from kafkalab.engine.log.files.partition_files import remove_partition
 from kafkalab.engine.log.files.partition_metadata import TopicIdFile
@@ -137,7 +137,7 @@ class LogFiles:
             )
             raise UnreadableLog(text.format(path=directory, reason=error.message)) from error
 
-    def keep_from(self, offset: int) -> list[Path]:
+    def back_up_from(self, offset: int) -> list[Path]:
         """Back up the batches that would be removed by a truncation to ``offset``. Return the paths of the ``.damaged`` files that hold the
         copies.
 
@@ -148,7 +148,7 @@ class LogFiles:
             for segment in self._segments[self._segments.number_of(offset) :]:
                 position = segment.locate(offset) if offset > segment.base_offset else 0
                 if position < segment.size:
-                    kept.append(keep_tail(self._storage, segment.path(LOG_SUFFIX), position))
+                    kept.append(back_up_tail(self._storage, segment.path(LOG_SUFFIX), position))
         except OSError as error:
             raise StorageError(f"{self.directory}: {error.strerror or error}") from error
         return kept

@@ -22,7 +22,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.log.files.checkpoint import LEADER_EPOCH_FILE, read_leader_epochs
-from kafkalab.engine.log.files.damaged_files import damaged_path, keep_tail
+from kafkalab.engine.log.files.damaged_files import back_up_tail, damaged_path
 from kafkalab.engine.log.partition.epochs import LeaderEpochs
 from kafkalab.engine.log.partition.message_formats import check_entry_format
 from kafkalab.engine.log.partition.swap import OFFSET_DIGITS, clean_up_files, offset_of
@@ -277,7 +277,7 @@ def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point
             check_entry_format(segment, segment.size, size)
             may_be_torn = expected >= synced_to and not any(later.size for later in segments[number + 1 :])
             if not (may_be_torn and is_torn_tail(segment.file, segment.size, size - segment.size, expected)):
-                loaded.kept_files.append(keep_tail(loaded.storage, segment.path(LOG_SUFFIX), segment.size))
+                loaded.kept_files.append(back_up_tail(loaded.storage, segment.path(LOG_SUFFIX), segment.size))
             elif size - segment.size >= 2 * HEADER_BYTES and is_zero_filled(segment.file, segment.size):
                 loaded.zeroed_bytes = size - segment.size
             # Remove the later segments before truncating this one. That way, if the broker crashes between the two steps, the next recovery

@@ -135,7 +135,7 @@ class ProducerState:
         assert verification is not None
         check_first_sequence(verification, header, where, is_new=entry is None or not entry.batches)
 
-    def check_own(self, header: BatchHeader, data: Buffer, pos: int, transaction_version: int, where: object) -> None:
+    def check_coordinator_batch(self, header: BatchHeader, data: Buffer, pos: int, transaction_version: int, where: object) -> None:
         """Validate a batch written by a coordinator: either a transaction marker or a transactional offset commit.
 
         :raises ApiError: if the producer or the coordinator is fenced, or the partition does not belong to the transaction.

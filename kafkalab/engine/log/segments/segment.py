@@ -131,7 +131,7 @@ class Segment:
             index = self._time_index = self._load_time_index(is_trusted=True) or TimeIndex()
         return index
 
-    def forget_indexes(self) -> None:
+    def evict_indexes(self) -> None:
         """Evict the indexes from memory, unless they have changes that have not been written to disk. They are reloaded on the next
         search.
         """

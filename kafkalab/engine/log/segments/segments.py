@@ -52,7 +52,7 @@ class LogSegments(list[Segment]):
         # Inactive segments whose indexes are in memory, least recently used first.
         self._indexed: list[Segment] = []
         for segment in self[:-1]:
-            segment.forget_indexes()
+            segment.evict_indexes()
 
     # --- search ---------------------------------------------------------------------------------------
 
@@ -74,7 +74,7 @@ class LogSegments(list[Segment]):
         if len(indexed) > INDEXED_SEGMENTS_MAX:
             oldest = indexed.pop(0)
             if oldest is not active:
-                oldest.forget_indexes()
+                oldest.evict_indexes()
 
     def batches(self, from_offset: int, log_start_offset: int, end_offset: int) -> Iterator[tuple[BatchHeader, bytes]]:
         """Yield the batches below ``end_offset``, starting with the batch that contains ``from_offset``."""
@@ -186,7 +186,7 @@ class LogSegments(list[Segment]):
         self.active.become_inactive()
         self._indexed.append(self.active)
         if len(self._indexed) > INDEXED_SEGMENTS_MAX:
-            self._indexed.pop(0).forget_indexes()
+            self._indexed.pop(0).evict_indexes()
 
     def begin(self, base_offset: int, config: LogConfig) -> Segment:
         """Create a new active segment. If the current active segment is empty, it is replaced."""

@@ -97,7 +97,7 @@ class SecuredConnection(ServerConnection):
 
     def connection_lost(self, exc: Exception | None) -> None:
         if self._stop_timer():
-            self._forget_waiting()
+            self._discard_buffered_input()
         super().connection_lost(exc)
 
     def _stop_timer(self) -> bool:

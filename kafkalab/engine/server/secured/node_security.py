@@ -56,7 +56,7 @@ class NodeSecurity:
         try:
             await self._add(settings, endpoint, dials)
         except ConfigError as e:
-            raise settings.named_in(e) from None
+            raise settings.with_listener_name(e) from None
 
     async def _add(self, settings: ListenerSettings, endpoint: Endpoint | None, dials: bool) -> None:
         name, node_id = settings.name, self._context.spec.node_id
@@ -65,7 +65,7 @@ class NodeSecurity:
             keys = self._keys[name] = ListenerKeys(settings.tls(), endpoint, dials=dials)
         if dials:
             if settings.protocol.has_sasl:
-                login = await self._login(settings, settings.mechanism_of_nodes(is_served_here=endpoint is not None))
+                login = await self._login(settings, settings.inter_node_mechanism(is_served_here=endpoint is not None))
             failures = FailureLog(node_id, name, self._clock, self._context.sink, is_outgoing=True)
             self.peers[name] = PeerSecurity(keys, login, self._clock, failures)
         if endpoint is None:

@@ -54,7 +54,7 @@ class ListenerSettings:
         dynamic = _with_prefix_removed(self._config.dynamic, self._prefix)
         return settings | {key: value for key, value in dynamic.items() if key.startswith(_OF_STORES)}
 
-    def named_in(self, error: ConfigError) -> ConfigError:
+    def with_listener_name(self, error: ConfigError) -> ConfigError:
         """Add the listener's name to a config error."""
         return ConfigError(error.key, None, f"listener {self.name} ({self.protocol.name}): {error}")
 
@@ -81,7 +81,7 @@ class ListenerSettings:
             )
         return offered
 
-    def mechanism_of_nodes(self, *, is_served_here: bool) -> str:
+    def inter_node_mechanism(self, *, is_served_here: bool) -> str:
         """Return the SASL mechanism that this node uses to authenticate to other nodes on this listener."""
         key = "sasl.mechanism.controller.protocol" if self.name == CONTROLLER_LISTENER else "sasl.mechanism.inter.broker.protocol"
         mechanism, allowed = self._config.get_string(key), self.mechanisms() if is_served_here else MECHANISMS

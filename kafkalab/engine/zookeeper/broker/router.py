@@ -14,9 +14,9 @@ from kafkalab.engine.broker.router import Forward, Handler, Router
 from kafkalab.engine.broker.services import BrokerServices, ControllerServices
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import Alarm
-from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, TO_ELECTED_BROKER, ApiKey, served_on_zookeeper
+from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, TO_ZK_CONTROLLER, ApiKey, served_on_zookeeper
 
-_OF_BROKERS: Final = frozenset(TO_ELECTED_BROKER) - {ApiKey.CONTROLLED_SHUTDOWN}
+_OF_BROKERS: Final = frozenset(TO_ZK_CONTROLLER) - {ApiKey.CONTROLLED_SHUTDOWN}
 _DIRECT_CLIENT_APIS: Final = frozenset(
     {
         ApiKey.CREATE_TOPICS,
@@ -38,7 +38,7 @@ _ZNODE_BACKED_APIS: Final = frozenset(
 
 Kafka's brokers access ZooKeeper directly for this data, so clients expect to see their own changes immediately.
 """
-_BETWEEN_NODES: Final = frozenset({*ONLY_ON_ZOOKEEPER, *TO_ELECTED_BROKER})
+_BETWEEN_NODES: Final = frozenset({*ONLY_ON_ZOOKEEPER, *TO_ZK_CONTROLLER})
 _NEVER_HELD: Final = _BETWEEN_NODES | {ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE}
 PATIENCE_MS: Final = 1_000.0
 """The maximum time to delay a response while metadata propagates. This applies both to changes sent to other brokers and to changes read

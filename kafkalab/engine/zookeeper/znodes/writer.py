@@ -31,7 +31,7 @@ from kafkalab.engine.zookeeper.znodes.values import StoredState, StoredTopic
 
 log = logging.getLogger(logger_name(__name__))
 
-REQUEST_REST_BYTES: Final = 1_024
+REQUEST_OVERHEAD_BYTES: Final = 1_024
 """The number of bytes reserved for overhead in a request that writes one znode. It covers the controller epoch check, the chroot and the
 headers.
 """
@@ -260,7 +260,7 @@ class ZnodeWriter:
 
 
 def _fits(path: str, data: bytes | None) -> bool:
-    return len(path.encode()) + len(data or b"") + REQUEST_REST_BYTES <= JUTE_MAXBUFFER
+    return len(path.encode()) + len(data or b"") + REQUEST_OVERHEAD_BYTES <= JUTE_MAXBUFFER
 
 
 def _changed_topics(delta: MetadataDelta, image: MetadataImage) -> dict[TopicImage, list[int]]:

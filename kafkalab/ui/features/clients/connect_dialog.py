@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from kafkalab.client.security import PLAINTEXT, ClusterAccess
 from kafkalab.ui.features.clients.login_lines import LoginLines
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.connecting import OPEN_TIP, OWN_SECURITY_TIP, WayIn
+from kafkalab.ui.model.connecting import OPEN_TIP, OWN_SECURITY_TIP, ConnectionInstructions
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.copy_box import CopyBox
@@ -29,7 +29,7 @@ class ConnectDialog(FormDialog):
     def __init__(
         self,
         parent: QWidget | None,
-        ways: Sequence[WayIn],
+        ways: Sequence[ConnectionInstructions],
         theme: Theme,
         *,
         is_open: bool,

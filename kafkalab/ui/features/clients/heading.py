@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
-from kafkalab.analysis.error_catalog import is_passing
+from kafkalab.analysis.error_catalog import is_transient
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
@@ -89,4 +89,4 @@ def _diagnose_error(cluster: ClusterModel, application: Application) -> Diagnosi
         # before creating it.
         return None
     why = NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(application.name, client_id, given))
-    return Diagnosis(error_words(given), advice_of(given), (why,), Tone.MUTED if is_passing(given) else Tone.WARN)
+    return Diagnosis(error_words(given), advice_of(given), (why,), Tone.MUTED if is_transient(given) else Tone.WARN)

@@ -140,7 +140,7 @@ class ConnectWatch(QObject):
             from kafkalab.client.client import KafkaClient
             from kafkalab.client.metadata import parse_bootstrap_servers
             from kafkalab.connect.replay import Store
-            from kafkalab.connect.watcher import ConnectWatcher, WorkerSighting
+            from kafkalab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 
             if followed.watcher is None:
                 servers = lambda: parse_bootstrap_servers(gateway.access().bootstrap_servers)  # noqa: E731
@@ -148,7 +148,7 @@ class ConnectWatch(QObject):
                 followed.watcher = ConnectWatcher(followed.client, group_id)
             known["logins"] = dict.fromkeys(own_urls, gateway.access().login)
             try:
-                return followed.watcher.look(WorkerSighting(read_topics={store: read[store] for store in Store if store in read}, **known))
+                return followed.watcher.look(WorkerGroupInfo(read_topics={store: read[store] for store in Store if store in read}, **known))
             finally:
                 if job.cancelled.is_set():
                     followed.close()

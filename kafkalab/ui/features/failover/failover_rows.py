@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.model.core.failover import FailoverHistory, Wait
 
-ALIKE_MS: Final = 100.0
+SORT_PRECISION_MS: Final = 100.0
 """The precision used when sorting partitions by how long they had no leader. Smaller differences are not meaningful, because leaders that
 fail together are replaced within milliseconds of each other.
 """
@@ -69,7 +69,7 @@ def affected_first(
         bands = [band for band in history.bands.get(tp, ()) if band.start_ms <= until_ms and not 0 <= band.end_ms < since_ms]
         if len(bands) > 1 or any(band.is_gap for band in bands):
             longest = max((band.length_ms(until_ms) for band in bands if band.is_gap), default=0.0)
-            lost.append((-(longest // ALIKE_MS), place))
+            lost.append((-(longest // SORT_PRECISION_MS), place))
         elif tp == chosen or not bands:
             own.append(place)
         else:

@@ -26,7 +26,7 @@ from kafkalab.ui.features.failover.time_view import LABELS_WIDTH, RIGHT_MARGIN, 
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
-from kafkalab.ui.model.core.failover import Band, Mark, OfficeRow, Wait
+from kafkalab.ui.model.core.failover import Band, Mark, RoleHistory, Wait
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
@@ -52,8 +52,8 @@ ROOMY: Final = (30.0, 50.0)  # band height, row pitch
 DENSE: Final = (18.0, 22.0)
 SMALL_BELOW: Final = 36.0
 """Use a small font if the row spacing is less than this."""
-TROUBLE_AT: Final = 0.25
-"""Where :meth:`FailoverView.show_trouble` places the start of an incident, as a fraction of the time axis width."""
+INCIDENT_POSITION: Final = 0.25
+"""Where :meth:`FailoverView.show_latest_incident` places the start of an incident, as a fraction of the time axis width."""
 TICKS_S: Final = (0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300)
 TICK_WIDTH_MIN: Final = 96.0
 LABEL_WIDTH_MIN: Final = 40.0
@@ -70,9 +70,9 @@ class FailoverView(TimeView):
         self.show_internal = False
         self._first_row = 0
         self._partitions: list[TopicPartition] = []
-        self._offices: list[OfficeRow] = []  # the rows above the partition rows
+        self._role_rows: list[RoleHistory] = []  # the rows above the partition rows
         self._rows: list[TopicPartition] = []  # partitions with their own row
-        self._rests: list[Rest] = []  # the remaining partitions, grouped by leader
+        self._summary_rows: list[Rest] = []  # the remaining partitions, grouped by leader
         self._arranged_for: object = None
         self._shows_all = False
         self._reveals: TopicPartition | None = None  # the partition to scroll into view on the next redraw
@@ -83,7 +83,7 @@ class FailoverView(TimeView):
 
     # --- for the window ------------------------------------------------------------------------
 
-    def show_trouble(self) -> None:
+    def show_latest_incident(self) -> None:
         """Scroll to the start of the latest incident, and keep it from scrolling out of view."""
         moments = self._incident_times()
         if not moments:
@@ -92,7 +92,7 @@ class FailoverView(TimeView):
         # An incident consists of several events: for example, a broker is killed, the broker is fenced, and a new leader is elected. Start
         # at the first of these events.
         begun = next(at_ms for at_ms in moments if at_ms >= moments[-1] - self.span_ms / 2)
-        self.stop_at(begun + self.span_ms * (1 - TROUBLE_AT))
+        self.stop_at(begun + self.span_ms * (1 - INCIDENT_POSITION))
 
     def _incident_times(self) -> list[float]:
         """Return the times at which failures and leaderless periods started, in ascending order."""
@@ -130,7 +130,7 @@ class FailoverView(TimeView):
         return self._axis_y() - TOP
 
     def _has_steps(self) -> bool:
-        return self.height() >= STEPS_FROM and {Link.ensemble(), Link.controller()} <= {office.link for office in self._offices}
+        return self.height() >= STEPS_FROM and {Link.ensemble(), Link.controller()} <= {office.link for office in self._role_rows}
 
     def _axis_y(self) -> float:
         return self.height() - AXIS_HEIGHT - STEPS_HEIGHT * self._has_steps()
@@ -146,7 +146,7 @@ class FailoverView(TimeView):
     def _collect_rows(self) -> None:
         chosen = self.selection.topic_partition if self.selection is not None else None
         right = self.right_ms
-        self._offices = self.model.failover.offices(right - self.span_ms)
+        self._role_rows = self.model.failover.offices(right - self.span_ms)
         key = (right // ARRANGED_EVERY_MS, self.span_ms, self._room(), self.show_internal, self._shows_all, chosen)
         if key != self._arranged_for:
             self._arranged_for = key
@@ -156,15 +156,15 @@ class FailoverView(TimeView):
                 if self.show_internal or not topic.internal
                 for partition in topic.sorted_partitions
             ]
-            self._rows, self._rests = self._partitions, []
-            if not self._shows_all and len(self._offices) + len(self._partitions) > self._room() // DENSE[1]:
-                self._rows, self._rests = affected_first(self.model.failover, self._partitions, right - self.span_ms, right, chosen)
+            self._rows, self._summary_rows = self._partitions, []
+            if not self._shows_all and len(self._role_rows) + len(self._partitions) > self._room() // DENSE[1]:
+                self._rows, self._summary_rows = affected_first(self.model.failover, self._partitions, right - self.span_ms, right, chosen)
         # Divide the height evenly among the rows, but do not exceed the maximum row spacing (ROOMY).
-        lines = max(len(self._offices) + len(self._rows) + len(self._rests), 1)
+        lines = max(len(self._role_rows) + len(self._rows) + len(self._summary_rows), 1)
         self._pitch = min(max(self._room() // lines, DENSE[1]), ROOMY[1])
         self._dense = self._pitch < SMALL_BELOW
         if self._reveals is not None and self._reveals in self._rows:
-            at, shown = self._rows.index(self._reveals) + len(self._offices), self.rows_shown() - len(self._rests)
+            at, shown = self._rows.index(self._reveals) + len(self._role_rows), self.rows_shown() - len(self._summary_rows)
             self._first_row = at - 1 if at <= self._first_row else max(self._first_row, at - shown + 1)
         self._reveals = None
         self._first_row = min(self._first_row, self._first_row_max())
@@ -178,7 +178,7 @@ class FailoverView(TimeView):
         self.invalidate()
 
     def _first_row_max(self) -> int:
-        return max(len(self._offices) + len(self._rows) + len(self._rests) - self.rows_shown(), 0)
+        return max(len(self._role_rows) + len(self._rows) + len(self._summary_rows) - self.rows_shown(), 0)
 
     def _longest_gap(self) -> tuple[float, TopicPartition | None]:
         right = self.right_ms
@@ -192,7 +192,7 @@ class FailoverView(TimeView):
         self._elected.clear()
         self._collect_rows()
         self._draw_header(painter)
-        if not self._partitions and not self._offices:
+        if not self._partitions and not self._role_rows:
             middle = QRectF(0, self.height() / 2 - 12, self.width(), 24)
             draw_text(
                 painter,
@@ -235,7 +235,7 @@ class FailoverView(TimeView):
         """Draw the links for navigating the time axis, omitting any that do not fit."""
         font = ui_font(tokens.FONT_SECONDARY_PX)
         links = [(tr("Latest incident"), "latest")] if self._incident_times() else []
-        if self._rests:
+        if self._summary_rows:
             links.append((tr("All partitions"), "all"))
         elif self._shows_all:
             links.append((tr("Affected first"), "affected"))
@@ -253,7 +253,7 @@ class FailoverView(TimeView):
     def _act(self, action: NoticeAction) -> None:
         match action.action:
             case "latest":
-                self.show_trouble()
+                self.show_latest_incident()
             case "earlier":
                 self._move_in_time(self.span_ms / 2)
             case "now":
@@ -312,14 +312,14 @@ class FailoverView(TimeView):
         sheet = LeadershipBands(self.theme, self.x_of, (left, left + self.bands_width()), height, dense=self._dense)
         y = TOP + (pitch - height) / 2 - 10.0 * (pitch - DENSE[1]) / (ROOMY[1] - DENSE[1])
         labels: list[tuple[float, str, bool]] = []
-        room = self.rows_shown() - len(self._rests)
-        for office in self._offices[self._first_row :]:
+        room = self.rows_shown() - len(self._summary_rows)
+        for office in self._role_rows[self._first_row :]:
             room -= 1
             self._add_row_region(QRectF(0, y, self.width(), height), office.link, office.name)
             labels.append((y, office.name, False))
             self._lay_out_leader_row(sheet, office, y)
             y += pitch
-        first = max(self._first_row - len(self._offices), 0)
+        first = max(self._first_row - len(self._role_rows), 0)
         shown = self._rows[first : first + max(room, 0)]
         if len(shown) < len(self._rows):
             where = line_rect(23, self._axis_y() + 15, self.labels_width - 31)
@@ -338,7 +338,7 @@ class FailoverView(TimeView):
             labels.append((y, str(tp), chosen))
             self._lay_out_partition(sheet, tp, y)
             y += pitch
-        for rest in self._rests:
+        for rest in self._summary_rows:
             name = (
                 tr("{count} others").format(count=format_count(len(rest.partitions)))
                 if self._rows
@@ -390,7 +390,7 @@ class FailoverView(TimeView):
         link = self.selection
         return link is not None and link.kind in (LinkKind.PARTITION, LinkKind.REPLICA) and link.topic_partition == tp
 
-    def _lay_out_leader_row(self, sheet: LeadershipBands, office: OfficeRow, y: float) -> None:
+    def _lay_out_leader_row(self, sheet: LeadershipBands, office: RoleHistory, y: float) -> None:
         now = self.model.now_ms
         for band in office.bands:
             rect = sheet.place(band.start_ms, band.until(now), y)

@@ -18,7 +18,7 @@ def install(context: WindowContext) -> None:
         from kafkalab.ui.features.failover.failover_view import FailoverView
 
         view = FailoverView(context.cluster)
-        context.link_shown.connect(lambda link: view.show_trouble() if link.kind is LinkKind.FAILOVER else None)
+        context.link_shown.connect(lambda link: view.show_latest_incident() if link.kind is LinkKind.FAILOVER else None)
         return view
 
     page = context.add_tab(CLUSTER, "failover", tr("Failover"), build, order=20, shows=[LinkKind.FAILOVER], help_page="window.md#failover")

@@ -71,4 +71,4 @@ class FindingsView(StageView):
 
     def _show_selected(self) -> None:
         self.box.show_diagnosis(Diagnosis.of_finding(self.panel.current))
-        self.box.refuse_commands(self._context.gateway.why_not())
+        self.box.disable_commands(self._context.gateway.why_not())

@@ -54,7 +54,7 @@ class SendForm(QWidget):
     def is_edited(self) -> bool:
         return bool(self.key.text() or self.value.text())
 
-    def set_refusal(self, reason: str) -> None:
+    def set_disabled_reason(self, reason: str) -> None:
         """Disable the form and give ``reason`` as the explanation. An empty ``reason`` enables the form again."""
         self.setEnabled(not reason)
         self.setToolTip(visible_lines(reason))

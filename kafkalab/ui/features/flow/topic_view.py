@@ -150,7 +150,7 @@ class TopicView(Canvas):
         if (scene, state) != (self.placed.scene, self.placed.state):
             self.placed = TopicLayout(scene, state, measure_text)
             self.set_drawing(self.placed.drawing)
-            self.form.set_refusal(state.refusal)
+            self.form.set_disabled_reason(state.refusal)
             self._place_form()
 
     def scale_for(self, content_width: float) -> float:

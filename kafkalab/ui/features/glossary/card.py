@@ -15,7 +15,7 @@ from kafkalab.ui.theme.painter import show_tip
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.basic import PRESS_KEYS, LinkLabel, announce, label
 from kafkalab.ui.widgets.boxes import vbox
-from kafkalab.ui.widgets.term_places import TermAsked
+from kafkalab.ui.widgets.term_places import TermRequest
 
 WIDTH: Final = 360
 GAP: Final = 4
@@ -26,7 +26,7 @@ the card.
 LOOK_MS: Final = 200
 
 
-class TermLead(NamedTuple):
+class TermLink(NamedTuple):
     """The target of a card's link."""
 
     words: str
@@ -46,7 +46,7 @@ class TermCard(QFrame):
         self.hide()
         self.term: GlossaryTerm | None = None
         self._window = window
-        self._lead: TermLead | None = None
+        self._lead: TermLink | None = None
         self._area, self._source = QRect(), window
         self._has_keyboard = False
         self._focus_before: QWidget | None = None
@@ -59,7 +59,7 @@ class TermCard(QFrame):
         self._watch = QTimer(self, interval=LOOK_MS)
         self._watch.timeout.connect(self.close_if_left)
 
-    def explain(self, term: GlossaryTerm, lead: TermLead | None, asked: TermAsked) -> None:
+    def explain(self, term: GlossaryTerm, lead: TermLink | None, asked: TermRequest) -> None:
         """Show a term's card next to the requesting widget."""
         _, widget, area, remark, focus = asked
         if self._has_keyboard and not focus:

@@ -8,13 +8,13 @@ from functools import partial
 from PySide6.QtCore import QRect
 
 from kafkalab.lessons.glossary import GlossaryTerm, glossary, glossary_page
-from kafkalab.ui.features.glossary.card import REACH, WIDTH, TermLead, card_of
+from kafkalab.ui.features.glossary.card import REACH, WIDTH, TermLink, card_of
 from kafkalab.ui.itemmodels.palette import PaletteEntry
 from kafkalab.ui.language import LANGUAGES, current_language, tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.lessons import lessons_of
 from kafkalab.ui.widgets.actions import Action
-from kafkalab.ui.widgets.term_places import TermAsked, TermGuide, show_term
+from kafkalab.ui.widgets.term_places import TermGuide, TermRequest, show_term
 
 
 def install(context: WindowContext) -> None:
@@ -25,20 +25,20 @@ def install(context: WindowContext) -> None:
     context.registry.add(Action("help.glossary", tr("Glossary"), lambda: context.help_requested.emit(page), menu="Help", order=10))
 
 
-def _show_card(context: WindowContext, asked: TermAsked) -> None:
+def _show_card(context: WindowContext, asked: TermRequest) -> None:
     window = asked.widget.window()
     if (term := glossary(current_language()).get(asked.term_id)) is not None:
         # Omit the link in a modal dialog, because the dialog would block whatever the link opens.
         card_of(window).explain(term, None if window.isModal() else _related_link(context, term), asked)
 
 
-def _related_link(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
+def _related_link(context: WindowContext, term: GlossaryTerm) -> TermLink | None:
     if term.page:
-        return TermLead(tr("Read more in the manual"), partial(context.help_requested.emit, term.page))
+        return TermLink(tr("Read more in the manual"), partial(context.help_requested.emit, term.page))
     lessons = lessons_of(context)
     if not lessons.leads_to(term.lesson):
         return None
-    return TermLead(tr("Lesson: {title}").format(title=lessons.title_of(term.lesson)), partial(lessons.open, term.lesson))
+    return TermLink(tr("Lesson: {title}").format(title=lessons.title_of(term.lesson)), partial(lessons.open, term.lesson))
 
 
 def _palette_entries(context: WindowContext) -> Iterator[PaletteEntry]:

@@ -91,7 +91,7 @@ class InFlightTab(StageView):
         flights = {
             state.topic_partition: flight
             for state in partitions
-            if group and (flight := cluster.group_tracker.flight_of(group.group_id, state))
+            if group and (flight := cluster.group_tracker.in_flight_records(group.group_id, state))
         }
         rows = [
             InFlightRow(tp, offset_range, lock_left_s(flight, offset_range, cluster.now_ms), flight.delivery_limit)

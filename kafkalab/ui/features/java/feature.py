@@ -20,7 +20,7 @@ from kafkalab.ui.shell.parts.stage import CLUSTER
 from kafkalab.ui.widgets.actions import Action
 
 TAB: Final = "java"
-ON_PROGRAMS: Final = ("kill_java", "stop_java", "restart_java", "remove_java")
+PROCESS_COMMANDS: Final = ("kill_java", "stop_java", "restart_java", "remove_java")
 """The cluster commands that have a button on the Java processes tab."""
 
 
@@ -53,6 +53,15 @@ def install(context: WindowContext) -> None:
         )
     show = partial(context.show_page, CLUSTER, TAB)
     context.registry.add(
-        Action("java.show", tr("Java processes"), show, menu="Cluster", order=71, on=[CONNECT], commands=ON_PROGRAMS, is_offered=is_offered)
+        Action(
+            "java.show",
+            tr("Java processes"),
+            show,
+            menu="Cluster",
+            order=71,
+            on=[CONNECT],
+            commands=PROCESS_COMMANDS,
+            is_offered=is_offered,
+        )
     )
     context.add_tab(CLUSTER, TAB, tr("Java processes"), build, order=45, help_page="connect.md#java-processes").is_offered = is_offered

@@ -75,7 +75,7 @@ class Guide(QObject):
             if action.id in ACTION_IDS.values():
                 context.registry[action.id].triggered.connect(partial(self._prefill_dialog, action.id))
         self.panel = LessonPanel(context, entry.title, facts_of(self._course, entry))
-        self.pointer.way_changed.connect(lambda: self.panel.show_way(self.pointer.way))
+        self.pointer.way_changed.connect(lambda: self.panel.show_navigation_path(self.pointer.way))
         self.panel.way_clicked.connect(self._on_link_clicked)
         context.frame_changed.connect(self._show_pending_page)
         context.hide_diagnoses(is_mystery)

@@ -99,7 +99,7 @@ class LessonPanel(QWidget):
         self.equivalents.show_texts(view.step.tools, view.step.python)
         self._follows_card = True
 
-    def show_way(self, way: str) -> None:
+    def show_navigation_path(self, way: str) -> None:
         """Show the navigation path to the highlighted control."""
         self._way = way
         if self._way_button is not None:
@@ -167,7 +167,7 @@ class LessonPanel(QWidget):
             self._way_button = self._flat_button(tr("Show the page for this step"), self._way_label, self.way_clicked.emit)
             self._way_button.setObjectName("lesson.way")
             card.column.addWidget(self._way_button)
-            self.show_way(self._way)
+            self.show_navigation_path(self._way)
         if view.is_busy and not view.step.wait:
             card.column.addWidget(words(tr("Working…"), "muted"))
         registry, row = self._context.registry, FlowLayout()

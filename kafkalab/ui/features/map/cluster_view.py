@@ -22,7 +22,7 @@ from kafkalab.ui.features.map.cluster_regions import card_regions, client_region
 from kafkalab.ui.features.map.controller_hexagons import (
     draw_hexagon,
     draw_quorum_lines,
-    hexagon_figures,
+    hexagon_values,
     high_watermark_area,
     redraw_high_watermark,
 )
@@ -247,7 +247,7 @@ class ClusterView(PaintedView):
         self.places = places = lay_out(model, self.width(), self.height() - LEGEND_HEIGHT, self._connectors)
         self.regions.clear()
         self._stale = _Stale()
-        self._figures = {hexagon.node.node_id: hexagon_figures(hexagon, model) for hexagon in places.hexes}
+        self._figures = {hexagon.node.node_id: hexagon_values(hexagon, model) for hexagon in places.hexes}
         self.traffic.lay(places, model)
         if not model.nodes:
             self._draw_empty(painter)
@@ -319,7 +319,7 @@ class ClusterView(PaintedView):
 
     def _redraw_hexagons(self, painter: QPainter) -> None:
         for hexagon in self.places.hexes:
-            shown, figures = self._figures[hexagon.node.node_id], hexagon_figures(hexagon, self.model)
+            shown, figures = self._figures[hexagon.node.node_id], hexagon_values(hexagon, self.model)
             self._figures[hexagon.node.node_id] = figures
             if figures[1] != shown[1]:
                 draw_hexagon(painter, hexagon, self.model, self.theme, self.places, shown[1])

@@ -81,7 +81,7 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
     draw_text(painter, below, words, small, theme.tone(tone), CENTRE)
 
 
-def hexagon_figures(place: HexPlace, model: ClusterModel) -> tuple[int, str]:
+def hexagon_values(place: HexPlace, model: ClusterModel) -> tuple[int, str]:
     """Return the values shown for a controller: its high watermark, and the text for its role and lag."""
     member = model.quorum.members.get(place.node.node_id)
     return (-1, "") if member is None else (member.high_watermark, _role_text(model, member)[0])

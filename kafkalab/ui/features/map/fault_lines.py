@@ -17,7 +17,7 @@ from PySide6.QtGui import QPainter, QPolygonF
 from kafkalab.ui.features.map.layout import CardPlace, HexPlace, StageLayout
 from kafkalab.ui.features.map.wires import Course, Point
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.core.faults import CLIENTS, Faults, TroubledLink
+from kafkalab.ui.model.core.faults import CLIENTS, Faults, FaultyLink
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import Theme
@@ -40,7 +40,7 @@ REACH_PX: Final = 4.0
 class FaultLine:
     """The line drawn for a faulty network link."""
 
-    trouble: TroubledLink
+    trouble: FaultyLink
     course: Course
     label: str
     box: QRectF
@@ -65,7 +65,7 @@ def lay_fault_lines(layout: StageLayout, faults: Faults) -> list[FaultLine]:
     """Lay out a line for each faulty link between visible nodes, with non-overlapping labels."""
     places = _places(layout)
     counts: dict[tuple[int, int], int] = {}
-    laid: list[tuple[TroubledLink, Course]] = []
+    laid: list[tuple[FaultyLink, Course]] = []
     for trouble in faults.links:
         if trouble.b == CLIENTS:
             course = _to_clients(places, trouble.a)
@@ -84,7 +84,7 @@ def lay_fault_lines(layout: StageLayout, faults: Faults) -> list[FaultLine]:
     return lines
 
 
-def vote_course(layout: StageLayout, voter: int, candidate: int) -> Course | None:
+def vote_curve(layout: StageLayout, voter: int, candidate: int) -> Course | None:
     """Return the curve along which a vote is drawn from the voter to the candidate. The curve passes above any controllers in between."""
     places = {place.node.node_id: _hexagon(place) for place in layout.hexes}
     origin, other = places.get(voter), places.get(candidate)
@@ -114,7 +114,7 @@ def _hexagon(place: HexPlace) -> _Anchor:
     return _Anchor(QRectF(place.centre - reach, place.centre + reach), is_hexagon=True)
 
 
-def _label(trouble: TroubledLink, course: Course) -> tuple[str, int]:
+def _label(trouble: FaultyLink, course: Course) -> tuple[str, int]:
     """The text of the label, and the direction of the arrowhead."""
     forth, back = trouble.forth, trouble.back
     arrow = 0 if forth is not None and back is not None else 1 if forth is not None else -1

@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import QPointF, Qt
 from PySide6.QtGui import QPainter
 
-from kafkalab.ui.features.map.fault_lines import vote_course
+from kafkalab.ui.features.map.fault_lines import vote_curve
 from kafkalab.ui.features.map.layout import StageLayout
 from kafkalab.ui.model.core.entities import Quorum
 from kafkalab.ui.theme import tokens
@@ -32,7 +32,7 @@ def draw_votes(painter: QPainter, layout: StageLayout, quorum: Quorum, now_ms: f
     latest = {(vote.voter_id, vote.candidate_id): vote for vote in quorum.votes}
     for vote in latest.values():
         age = now_ms - vote.at_ms
-        course = vote_course(layout, vote.voter_id, vote.candidate_id) if 0 <= age < SHOWN_MS else None
+        course = vote_curve(layout, vote.voter_id, vote.candidate_id) if 0 <= age < SHOWN_MS else None
         if course is None:
             continue
         share = min(age / FLIGHT_MS, 1.0) if in_flight else 1.0

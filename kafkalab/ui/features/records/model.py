@@ -191,7 +191,7 @@ class RecordsModel(QAbstractTableModel):
         self.status = status
         self.status_changed.emit()
 
-    def on_mistake(self, listing: RemoteListing, mistake: str) -> None:
+    def on_filter_error(self, listing: RemoteListing, mistake: str) -> None:
         listing.close()
         self._next, self.mistake = None, tr_message(mistake)
         self.status_changed.emit()

@@ -47,7 +47,7 @@ class RecordsView(StageView):
         self._context = context
         self._subject: object = None
         """Identifies the topic and partition for which the list was opened."""
-        self._position_mistake = ""
+        self._position_error = ""
         self._reloaded_for = 0
         self._may_select = False
         reader = RecordReader.of(context)
@@ -109,13 +109,13 @@ class RecordsView(StageView):
         if not self.isVisible():
             self._subject = None
             return
-        self._subject, self._position_mistake, self._may_select = self._current_subject(), "", True
+        self._subject, self._position_error, self._may_select = self._current_subject(), "", True
         query = None
         try:
             if self.bar.topic in self._context.cluster.topics or self.bar.topic == METADATA_TOPIC:
                 query = self.bar.query()
         except TimeError as error:
-            self._position_mistake = tr_message(str(error))
+            self._position_error = tr_message(str(error))
         self._show_order()
         self.records.open(query if query is not None and query.bootstrap else None)
 
@@ -195,12 +195,12 @@ class RecordsView(StageView):
     def _show_status(self) -> None:
         records, status = self.records, self.records.status
         query = records.listing.query if records.listing else None
-        error = records.mistake or self._position_mistake or tr_message(status.error)
+        error = records.mistake or self._position_error or tr_message(status.error)
         warning = wording.warning(query, status) if query else ""
         self.message.setText(f"✕ {error}" if error else f"▲ {warning}" if warning else "")
         self.message.setVisible(bool(error or warning))
         set_role(self.message, "error" if error else "warn")
-        for field, mistake in ((self.bar.search, records.mistake), (self.bar.position, self._position_mistake)):
+        for field, mistake in ((self.bar.search, records.mistake), (self.bar.position, self._position_error)):
             set_role(field, "invalid" if mistake else "")
             field.setAccessibleDescription(mistake)
         self.summary.set_text(wording.summary(query, status, is_in_time_order=records.is_in_time_order) if query else "")

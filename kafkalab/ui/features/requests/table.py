@@ -116,7 +116,7 @@ class RequestsTable(RowTable):
         rows = including(rows, [latest(row, all_rows) for row in read])
         self._show(rows, place_of(old[anchor], rows) - (anchor - visible.start))
 
-    def keep_only_read(self) -> None:
+    def release_hidden_rows(self) -> None:
         """Release all rows except those in the viewport and the selected row, to save memory while the list is hidden."""
         visible = self._visible()
         first = self._requests.rows[visible.start : visible.stop]

@@ -239,7 +239,7 @@ class RequestsView(QWidget):
             self._feed.serve(None)
         self._listing = RequestListing(self._listing.where, self._listing.scope)
         if self.picking is None:
-            self.table.keep_only_read()
+            self.table.release_hidden_rows()
         else:
             self.picking.stop()
 

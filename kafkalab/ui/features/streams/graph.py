@@ -34,7 +34,7 @@ class GraphNode(NamedTuple):
     """
 
 
-class TopologyClues(NamedTuple):
+class TopologyInputs(NamedTuple):
     """The inputs for building a topology graph. The same inputs always produce the same graph."""
 
     application_id: str
@@ -56,12 +56,12 @@ class TopologyGraph:
     edges: dict[tuple[GraphNode, GraphNode], None] = field(default_factory=dict)
 
 
-def clues_of(cluster: ClusterModel, application_id: str) -> TopologyClues:
+def topology_inputs(cluster: ClusterModel, application_id: str) -> TopologyInputs:
     """Collect an application's topology information from the model."""
     application = cluster.streams.by_id[application_id]
     parts, processors = application.facts.subtopologies, application.facts.processors
     if 0 < len(processors) <= PROCESSORS_MAX:
-        return TopologyClues(application_id, parts, processors)
+        return TopologyInputs(application_id, parts, processors)
     changelogs: dict[str, int] = {}
     if application.level.group_type == "classic":
         prefix = f"{application_id}-"
@@ -70,12 +70,12 @@ def clues_of(cluster: ClusterModel, application_id: str) -> TopologyClues:
         changelogs = {name: len(cluster.topics[name].partitions) for name in sorted(names)}
     outputs = application.written.union(*(part.repartition_sources for part in parts))
     outputs = outputs.difference(changelogs, *(part.repartition_sinks + part.changelogs for part in parts))
-    return TopologyClues(
+    return TopologyInputs(
         application_id, parts, (), tuple(sorted(outputs)), tuple(changelogs.items()), tuple(sorted(application.global_topics))
     )
 
 
-def graph_of(clues: TopologyClues) -> TopologyGraph:
+def graph_of(clues: TopologyInputs) -> TopologyGraph:
     """Build the topology graph. If the topology description refers to a downstream processor without defining it, that processor is
     omitted.
     """
@@ -139,7 +139,7 @@ class _GraphBuilder:
                 if changelog not in part.source_topics:
                     self._add_store(part.subtopology_id, changelog)
 
-    def add_subtopologies(self, clues: TopologyClues) -> None:
+    def add_subtopologies(self, clues: TopologyInputs) -> None:
         parts = clues.subtopologies
 
         def tasks_of(candidates: list[SubtopologyFacts]) -> GraphNode:

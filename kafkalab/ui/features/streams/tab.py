@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from PySide6.QtCore import QAbstractItemModel
 
-from kafkalab.ui.features.streams.graph import GraphNode, TopologyClues, clues_of, graph_of
+from kafkalab.ui.features.streams.graph import GraphNode, TopologyInputs, graph_of, topology_inputs
 from kafkalab.ui.features.streams.graph_picture import SHOW_RECORDS, GraphPicture
 from kafkalab.ui.features.streams.tasks_picture import TasksPicture, task_cards
 from kafkalab.ui.features.streams.words import ApplicationWords, coarseness, part_title
@@ -33,7 +33,7 @@ class TopologyTab(StageView):
     def __init__(self, context: WindowContext, chosen: Callable[[], str]) -> None:
         super().__init__()
         self._cluster, self._chosen = context.cluster, chosen
-        self._clues = TopologyClues("")
+        self._clues = TopologyInputs("")
         self.picture = self.exported_picture = GraphPicture(context.cluster)
         self.tasks = TasksPicture(context.cluster)
         self.note = ElidedLabel(role="muted")
@@ -47,7 +47,7 @@ class TopologyTab(StageView):
     def refresh(self) -> None:
         super().refresh()
         cluster, picture, name = self._cluster, self.picture, self._chosen()
-        clues = clues_of(cluster, name) if name else TopologyClues("")
+        clues = topology_inputs(cluster, name) if name else TopologyInputs("")
         if clues != self._clues:
             if clues.application_id != self._clues.application_id:
                 picture.scroll_by(-picture.scrolled)

@@ -88,7 +88,7 @@ def _tombstones(replica: Replica, now_ms: float) -> str:
     return tr("Tombstones and markers are kept for another {span} (delete.retention.ms).").format(span=plain_span(horizon_ms - now_ms))
 
 
-def oldest_fate(replica: Replica, now_ms: float, bytes_per_second: float = 0.0) -> Fate | None:
+def oldest_segment_forecast(replica: Replica, now_ms: float, bytes_per_second: float = 0.0) -> Fate | None:
     """Predict when retention will delete the oldest segment. Returns None if the broker has not reported that segment."""
     if not replica.segment_list or len(replica.segment_list) < replica.segments:
         return None
@@ -104,7 +104,7 @@ def oldest_fate(replica: Replica, now_ms: float, bytes_per_second: float = 0.0) 
 
 
 def _retention(replica: Replica, now_ms: float) -> str:
-    if (oldest := oldest_fate(replica, now_ms)) is None:
+    if (oldest := oldest_segment_forecast(replica, now_ms)) is None:
         return tr("Retention deletes whole segments, oldest first. The broker checks every {span}.").format(
             span=plain_span(replica.outline.check_interval_ms)
         )

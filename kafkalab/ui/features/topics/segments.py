@@ -12,7 +12,7 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.features.topics.cleaning_reasons import cleaning_words, oldest_fate
+from kafkalab.ui.features.topics.cleaning_reasons import cleaning_words, oldest_segment_forecast
 from kafkalab.ui.features.topics.segment_rows import segment_rows, segment_table
 from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.language import tr, trn
@@ -20,7 +20,7 @@ from kafkalab.ui.model.core.entities import Partition, Replica
 from kafkalab.ui.model.diagnoses.retention import policy_words
 from kafkalab.ui.model.log_view.records import main_replica
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.theme.formats import format_bytes, format_offset, format_record_rate, with_units_bound
+from kafkalab.ui.theme.formats import format_bytes, format_offset, format_record_rate, with_nonbreaking_units
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import ElidedLabel, label, segment_button
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
@@ -77,7 +77,7 @@ class SegmentsPanel(QWidget):
             if self.table_button.isChecked():
                 self._rows.set_rows(segment_rows(replica, self._cluster.now_ms, partition.appended.rate))
             self.title.set_text(segments_line(partition, replica, self._cluster.now_ms))
-            self.cleaning.setText(with_units_bound(cleaning_words(self._cluster, replica)))
+            self.cleaning.setText(with_nonbreaking_units(cleaning_words(self._cluster, replica)))
 
 
 def segments_line(partition: Partition, replica: Replica, now_ms: float) -> str:
@@ -93,7 +93,11 @@ def segments_line(partition: Partition, replica: Replica, now_ms: float) -> str:
     parts.append(format_bytes(replica.size_bytes))
     kept = policy_words(replica.retention)
     # Add the deletion time only for a compacted log. For other logs, the panel already shows this time as part of the cleaning status.
-    if replica.first_dirty_offset >= 0 and (oldest := oldest_fate(replica, now_ms, partition.appended.rate)) and oldest.due_ms < inf:
+    if (
+        replica.first_dirty_offset >= 0
+        and (oldest := oldest_segment_forecast(replica, now_ms, partition.appended.rate))
+        and oldest.due_ms < inf
+    ):
         kept += ", " + tr("the oldest will be deleted {when}").format(when=oldest.words)
     parts.append(kept)
     if replica.first_dirty_offset >= 0:

@@ -24,7 +24,7 @@ NUMBER_WIDTH: Final = 90
 FIELD_WIDTH: Final = 360
 
 
-def name_fault(name: str, existing: Collection[str]) -> str:
+def topic_name_error(name: str, existing: Collection[str]) -> str:
     """Return the reason Kafka would reject a topic name, or an empty string if the name is valid."""
     invalid = invalid_topic_name(name)
     if invalid is not None:
@@ -56,7 +56,7 @@ def parse_configs(text: str) -> tuple[dict[str, str], str]:
     return configs, ""
 
 
-def config_fault(configs: Mapping[str, str], *, on_zookeeper: bool = False) -> str:
+def topic_config_error(configs: Mapping[str, str], *, on_zookeeper: bool = False) -> str:
     """Kafka's error message for invalid topic configs; empty when they are valid."""
     try:
         validate_topic_configs(configs, on_zookeeper=on_zookeeper)
@@ -101,7 +101,9 @@ class CreateTopicDialog(ChangeDialog):
 
     def read(self) -> Call:
         name, (configs, problem) = self.name.text().strip(), parse_configs(self.configs.toPlainText())
-        problem = (name and name_fault(name, self._existing)) or problem or config_fault(configs, on_zookeeper=self._on_zookeeper)
+        problem = (
+            (name and topic_name_error(name, self._existing)) or problem or topic_config_error(configs, on_zookeeper=self._on_zookeeper)
+        )
         if problem or not name:
             raise ValueError(problem)
         return call("create_topic", name, self.partitions.value(), self.replication.value(), configs)

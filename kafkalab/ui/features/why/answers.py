@@ -11,7 +11,7 @@ from kafkalab.analysis.why.chain import ChainStep, Thing
 from kafkalab.analysis.why.entries import offsets_words, trace_entry
 from kafkalab.analysis.why.errors import trace_error
 from kafkalab.analysis.why.faults import absences, link_faults, obstacles
-from kafkalab.analysis.why.tracer import ONE_COMMIT_MS, Tracer
+from kafkalab.analysis.why.tracer import SAME_COMMIT_TOLERANCE_MS, Tracer
 from kafkalab.analysis.why.zookeeper import succession
 from kafkalab.analysis.wording import words_of
 from kafkalab.engine.common.ids import TopicPartition
@@ -73,11 +73,11 @@ def answer(cluster: ClusterModel, question: Question) -> Answer:
 def link_of(cluster: ClusterModel, thing: Thing) -> Link | None:
     """Return a link to the resource mentioned in an explanation step, or None if that resource no longer has a page."""
     # A client id can identify an application only if no other application uses the same id.
-    namesakes = [
+    candidates = [
         name for name, application in cluster.applications.items() if thing.client_id and thing.client_id in application.client_ids
     ]
     links = (
-        Link.application(thing.application or (namesakes[0] if len(namesakes) == 1 else "")),
+        Link.application(thing.application or (candidates[0] if len(candidates) == 1 else "")),
         Link.group(thing.group_id),
         Link.of_partition(thing.topic, thing.partition),
         Link.topic(thing.topic),
@@ -99,7 +99,7 @@ def _trace_entry(tracer: Tracer, entries: Sequence[LedgerEntry]) -> str:
 
 
 def _trace_state(cluster: ClusterModel, tracer: Tracer, link: Link, at_ms: float) -> str:
-    history, until_ms = cluster.events, min(at_ms, cluster.now_ms + ONE_COMMIT_MS)
+    history, until_ms = cluster.events, min(at_ms, cluster.now_ms + SAME_COMMIT_TOLERANCE_MS)
     match link.kind:
         case LinkKind.GROUP:
             log = cluster.group_tracker.rebalance_logs.get(link.name)
@@ -136,7 +136,7 @@ def _trace_state(cluster: ClusterModel, tracer: Tracer, link: Link, at_ms: float
             for node_id in servers if is_lost else ():
                 tracer.trace(*obstacles(history, node_id, servers, until_ms, until_ms))
             if not is_lost:
-                tracer.trace(history.latest(zk.EnsembleLeaderElected, at_ms + ONE_COMMIT_MS))
+                tracer.trace(history.latest(zk.EnsembleLeaderElected, at_ms + SAME_COMMIT_TOLERANCE_MS))
             return tr("The ensemble leader")
         case _:
             node_id, peers = link.node_id, [link.other_id] if link.kind is LinkKind.LINK else None

@@ -74,7 +74,7 @@ class Mark:
     link: Link
 
 
-class OfficeRow(NamedTuple):
+class RoleHistory(NamedTuple):
     """The leadership history of the KRaft quorum, the ZooKeeper ensemble or the ZooKeeper-mode controller."""
 
     name: str
@@ -176,14 +176,14 @@ class FailoverHistory:
             _extend(row, leader, epoch, at_ms)
             self._changed = True
 
-    def offices(self, since_ms: float = 0.0) -> list[OfficeRow]:
+    def offices(self, since_ms: float = 0.0) -> list[RoleHistory]:
         """Return the leadership histories of cluster-wide roles, such as the controller. Histories that ended before ``since_ms`` are
         omitted. The failover view shows these histories above the partitions.
         """
         rows = (
-            OfficeRow(tr("ZooKeeper"), tr("the ensemble"), translatable("ZooKeeper {id}"), Link.ensemble(), self.ensemble),
-            OfficeRow(tr("controller"), tr("the cluster"), translatable("broker {id}"), Link.controller(), self.controller),
-            OfficeRow(tr("quorum"), tr("the quorum"), translatable("controller {id}"), Link.quorum(), self.quorum),
+            RoleHistory(tr("ZooKeeper"), tr("the ensemble"), translatable("ZooKeeper {id}"), Link.ensemble(), self.ensemble),
+            RoleHistory(tr("controller"), tr("the cluster"), translatable("broker {id}"), Link.controller(), self.controller),
+            RoleHistory(tr("quorum"), tr("the quorum"), translatable("controller {id}"), Link.quorum(), self.quorum),
         )
         return [row for row in rows if row.bands and not 0 <= row.bands[-1].end_ms < since_ms]
 

@@ -44,7 +44,7 @@ def describe_offset(seconds: float) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class TroubledLink:
+class FaultyLink:
     """A network link with an injected fault. Between two nodes, ``a`` is the lower node id. Between a node and the clients, ``b`` is always
     the clients.
     """
@@ -132,15 +132,15 @@ class Faults:
     """All links with injected faults."""
 
     def __init__(self) -> None:
-        self._by_pair: dict[tuple[int, int], TroubledLink] = {}
+        self._by_pair: dict[tuple[int, int], FaultyLink] = {}
 
     @property
-    def links(self) -> list[TroubledLink]:
+    def links(self) -> list[FaultyLink]:
         """The faulty links, sorted by endpoint."""
         return [link for _, link in sorted(self._by_pair.items())]
 
     @property
-    def cuts(self) -> list[TroubledLink]:
+    def cuts(self) -> list[FaultyLink]:
         """The links that are cut in at least one direction."""
         return [link for link in self.links if link.is_cut]
 
@@ -153,13 +153,13 @@ class Faults:
         for state in states:
             pair = pair_of(state.source, state.target)
             found.setdefault(pair, {})[state.source == pair[0]] = state
-        self._by_pair = {pair: TroubledLink(*pair, ways.get(True), ways.get(False)) for pair, ways in found.items()}
+        self._by_pair = {pair: FaultyLink(*pair, ways.get(True), ways.get(False)) for pair, ways in found.items()}
 
-    def between(self, party: int, other: int) -> TroubledLink | None:
+    def between(self, party: int, other: int) -> FaultyLink | None:
         """Return the network link between two endpoints, or None if the link has no fault."""
         return self._by_pair.get(pair_of(party, other))
 
-    def of(self, party: int) -> list[TroubledLink]:
+    def of(self, party: int) -> list[FaultyLink]:
         """Return the faulty network links that have ``party`` as an endpoint."""
         return [link for link in self.links if link.touches(party)]
 

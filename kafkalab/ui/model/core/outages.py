@@ -52,7 +52,7 @@ class Outages:
         """Whether more than one broker outage started shortly before ``at_ms``."""
         return sum(at_ms - outage.at_ms < SEVERAL_WITHIN_MS for outage in self.by_broker.values()) > 1
 
-    def led_again(self, gap_ms: float) -> None:
+    def leader_restored(self, gap_ms: float) -> None:
         """Record that a partition regained a leader after ``gap_ms``."""
         for outage in self.by_broker.values():
             outage.led_after_ms = max(outage.led_after_ms, gap_ms)

@@ -64,7 +64,7 @@ class RateMeter:
         return self._deltas
 
     @property
-    def is_still(self) -> bool:
+    def is_idle(self) -> bool:
         """Whether the rate is 0 and the next sample would not change that."""
         return self.rate == 0.0 and self._pending == 0
 
@@ -114,9 +114,9 @@ class SteadyRateMeter:
         self._meter.rebase()
 
     @property
-    def is_still(self) -> bool:
+    def is_idle(self) -> bool:
         """Whether sampling can be skipped until the counter grows again."""
-        return self._meter.is_still and self._pause_ms >= SPARSE_WINDOW_MS
+        return self._meter.is_idle and self._pause_ms >= SPARSE_WINDOW_MS
 
     def sample(self, span_ms: float) -> float:
         """Finish a sampling interval that lasted ``span_ms``, and return the rate."""

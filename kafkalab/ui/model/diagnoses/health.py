@@ -34,7 +34,7 @@ def judge(
     *,
     quorum_leader: int,
     had_quorum: bool,
-    is_majority_away: bool = False,
+    is_majority_unavailable: bool = False,
     under_replicated: Collection[TopicPartition],
     leaderless: Collection[TopicPartition],
     waiting: Collection[TopicPartition] = (),
@@ -45,8 +45,8 @@ def judge(
 ) -> Health:
     """Evaluate cluster health. A cut network link is mentioned only if there is no more severe problem.
 
-    :param is_majority_away: whether most quorum voters are unavailable. In that case, the quorum leader keeps its role for a few seconds
-        but commits nothing.
+    :param is_majority_unavailable: whether most quorum voters are unavailable. In that case, the quorum leader keeps its role for a few
+        seconds but commits nothing.
     :param waiting: partitions on which acks=all writes are blocked.
     :param awaited: the brokers that the blocked acks=all writes are waiting for.
     :param is_starting: whether the cluster is starting, in which case missing nodes and leaders are expected.
@@ -57,7 +57,7 @@ def judge(
     counts = {"under_replicated": len(under_replicated), "leaderless": len(leaderless), "waiting": len(waiting)}
     if starting and not trouble and (is_starting or not had_quorum):
         return Health(HealthLevel.STARTING, _startup_text(nodes), starting[0].link, **counts)
-    if quorum_leader < 0 or is_majority_away:
+    if quorum_leader < 0 or is_majority_unavailable:
         if not had_quorum:
             return Health(HealthLevel.STARTING, tr("Starting") if starting or not trouble else tr("Not started"), Link.cluster(), **counts)
         return Health(HealthLevel.NO_QUORUM, tr("No quorum"), Link.quorum(), **counts)

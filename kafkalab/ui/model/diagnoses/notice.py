@@ -11,7 +11,7 @@ from typing import Final
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.ensemble import CONTROLLER_PATH, Ensemble
 from kafkalab.ui.model.core.entities import Node, Quorum
-from kafkalab.ui.model.core.faults import CLIENTS, Faults, NameOf, TroubledLink, party_list
+from kafkalab.ui.model.core.faults import CLIENTS, Faults, FaultyLink, NameOf, party_list
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.outages import Outage
 from kafkalab.ui.model.core.states import HealthLevel, NodeState, Tone
@@ -220,7 +220,7 @@ def _offline_brokers_notice(
     brokers: Sequence[Node],
     health: Health,
     outages: Mapping[int, Outage],
-    cuts: Sequence[TroubledLink],
+    cuts: Sequence[FaultyLink],
     costs: Costs,
     actions: tuple[NoticeAction, ...],
 ) -> Notice:
@@ -302,7 +302,7 @@ def _worst_impact_text(health: Health, costs: Costs, *, include_under_replicated
     return ""
 
 
-def _harmless_cut_words(cuts: Sequence[TroubledLink], quorum: Quorum, name_of: NameOf) -> str:
+def _harmless_cut_words(cuts: Sequence[FaultyLink], quorum: Quorum, name_of: NameOf) -> str:
     """Describe network links that are cut but do not affect any client."""
     if any(cut.touches(member.node_id) for cut in cuts for member in quorum.voters):
         return tr("{node} leads the quorum in epoch {epoch}. Every partition has a leader, and all replicas are in sync.").format(
@@ -403,7 +403,7 @@ def _state_text(nodes: Sequence[Node], *, is_cut_off: bool = False) -> str:
     return trn("{nodes} is offline.", "{nodes} are offline.", count, nodes=names)
 
 
-def _cut_links_text(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
+def _cut_links_text(cuts: Sequence[FaultyLink], name_of: NameOf) -> str:
     """Describe which network links are cut, for example that a broker is isolated from the controllers."""
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     if not common:
@@ -422,7 +422,7 @@ def _cut_links_text(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
     return tr("{name} is isolated from {names}.").format(name=name, names=names)
 
 
-def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink], office: Link) -> tuple[NoticeAction, ...]:
+def _actions(out: Sequence[Node], cuts: Sequence[FaultyLink], office: Link) -> tuple[NoticeAction, ...]:
     actions: list[NoticeAction] = []
     if cuts:
         actions.append(NoticeAction(tr("Heal all links"), "heal", Link.cluster()))
@@ -437,7 +437,7 @@ def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink], office: Link) ->
     return tuple(actions)
 
 
-def _likely_source(cuts: Sequence[TroubledLink]) -> Link:
+def _likely_source(cuts: Sequence[FaultyLink]) -> Link:
     """Return the likely source of a network problem. If several cut links share a node, return that node. Otherwise, return the first cut
     link.
     """

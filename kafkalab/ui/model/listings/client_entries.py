@@ -163,8 +163,8 @@ def client_entries(cluster: ClusterModel) -> dict[EntryKey, ClientEntry]:
     for entry in entries.values():
         connected.setdefault((entry.key.application, entry.key.client_id), []).append(entry)
     for closed in cluster.closed_connections:
-        namesakes = connected.get((closed.level.application, closed.level.client_id), [])
-        (_owner(closed, namesakes) or _entry(entries, closed.level, None)).closed.append(closed)
+        candidates = connected.get((closed.level.application, closed.level.client_id), [])
+        (_owner(closed, candidates) or _entry(entries, closed.level, None)).closed.append(closed)
     _add_assignments(entries, cluster)
     return entries
 
@@ -179,15 +179,15 @@ def _entry(entries: dict[EntryKey, ClientEntry], level: ConnectionLevel, client:
     return entry
 
 
-def _owner(closed: ClosedConnection, namesakes: list[ClientEntry]) -> ClientEntry | None:
+def _owner(closed: ClosedConnection, candidates: list[ClientEntry]) -> ClientEntry | None:
     """Find the client that owned a closed connection, if that client is still connected. A matching client id is not enough if it is a
     library default, because unrelated clients may share it.
     """
-    namesakes = [entry for entry in namesakes if entry.key.instance == closed.level.instance]
-    for entry in namesakes:
+    candidates = [entry for entry in candidates if entry.key.instance == closed.level.instance]
+    for entry in candidates:
         if entry.client is not None and entry.client.key == closed.client_key and entry.client.since_ms <= closed.closed_ms:
             return entry
-    return namesakes[0] if len(namesakes) == 1 and not is_default_id(closed.level.client_id) else None
+    return candidates[0] if len(candidates) == 1 and not is_default_id(closed.level.client_id) else None
 
 
 def _add_assignments(entries: dict[EntryKey, ClientEntry], cluster: ClusterModel) -> None:

@@ -91,7 +91,7 @@ def given_up_count(cluster: ClusterModel, group: Group) -> Count:
     from the current partition leaders.
     """
     partitions = [partition for tp in group.partitions if (partition := cluster.partition(*tp)) is not None]
-    flights = [cluster.group_tracker.flight_of(group.group_id, partition) for partition in partitions]
+    flights = [cluster.group_tracker.in_flight_records(group.group_id, partition) for partition in partitions]
     total = sum(flight.counts.rejected + flight.counts.exhausted for flight in flights if flight is not None)
     is_exact = all(flight is not None and flight.has_complete_counts for flight in flights)
     return Count(total, () if is_exact else ("share_reloaded",))

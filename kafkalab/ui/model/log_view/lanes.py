@@ -180,7 +180,7 @@ class LogLane:
             if segment.end_offset - segment.base_offset >= offsets_min or segment.is_active
         ]
 
-    def removed_shares(self, first: int, end: int, offsets_min: int) -> Iterator[tuple[int, int, float]]:
+    def compacted_fractions(self, first: int, end: int, offsets_min: int) -> Iterator[tuple[int, int, float]]:
         """The fraction of offsets removed by compaction, for each segment in a range. Adjacent narrow segments are merged."""
         segments, begin, empty = self.segments_within(first, end), -1, 0
         for segment in segments:

@@ -209,7 +209,7 @@ def _add_deliveries(
     """Add a share group's delivery states to a row of the log view. The partition leader reports in-flight records only while group members
     are fetching.
     """
-    flight = cluster.group_tracker.flight_of(group.group_id, partition)
+    flight = cluster.group_tracker.in_flight_records(group.group_id, partition)
     start = place.committed if flight is None else flight.start_offset
     known_from = start if flight is None or flight.outcomes_from < 0 else min(flight.outcomes_from, start)
     parts = [

@@ -15,7 +15,7 @@ from kafkalab.ui.model.log_view.geometry import round_up
 
 HEADROOM: Final = 8
 """The empty space after the end of a log takes up 1/HEADROOM of the view's width."""
-NARROWS_AT: Final = 4
+ZOOM_IN_RATIO: Final = 4
 """To avoid jitter, the view zooms in automatically only when the visible range is this many times wider than needed. Zooming out always
 happens immediately.
 """
@@ -59,12 +59,12 @@ class Viewport:
         self._whole_span = max(cells, _with_headroom(longest))
         self._tail_span_max = _with_headroom(longest if tail_max is None else min(longest, tail_max))
         needed = tail * 8 // 5
-        if needed > self._tail_span or needed * NARROWS_AT < self._tail_span:
+        if needed > self._tail_span or needed * ZOOM_IN_RATIO < self._tail_span:
             self._tail_span = round_up(needed) if needed > cells else 0
         self._cells = cells
         self._clamp_view()
 
-    def forget_tail(self) -> None:
+    def reset_follow_zoom(self) -> None:
         """Reset the zoom level that is used while following the log end, so that the next update recomputes it."""
         self._tail_span = 0
 

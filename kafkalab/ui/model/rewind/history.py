@@ -62,7 +62,7 @@ _AT: Final = attrgetter("at_ms")
 Edit = Callable[[ClusterModel], object]
 
 
-def moments_of(events: Sequence[Event], after_ms: float, until_ms: float) -> Iterator[tuple[float, Event]]:
+def replay_times(events: Sequence[Event], after_ms: float, until_ms: float) -> Iterator[tuple[float, Event]]:
     """Yield the events in a telemetry batch in chronological order, each paired with the time at which it appears during replay.
 
     An event is normally replayed at its timestamp. If it arrived late and its timestamp is before the previous batch, it is replayed just
@@ -203,7 +203,9 @@ class ModelHistory:
 
     def _record_late_events(self, events: Sequence[Event], before_ms: float) -> None:
         late = self._late
-        late.update((event.at_ms, moment_ms) for moment_ms, event in moments_of(events, before_ms, self.end_ms) if moment_ms != event.at_ms)
+        late.update(
+            (event.at_ms, moment_ms) for moment_ms, event in replay_times(events, before_ms, self.end_ms) if moment_ms != event.at_ms
+        )
         if len(late) > LATE_KEPT_MAX:
             self._late = dict(islice(late.items(), len(late) // 2, None))
 
@@ -249,7 +251,7 @@ class Replay:
             if not self._applied:
                 self._replay_edits()
             if at_ms > until_ms or self._applied:
-                due = [event for moment_ms, event in moments_of(events, self._frame_ms, at_ms) if moment_ms <= until_ms]
+                due = [event for moment_ms, event in replay_times(events, self._frame_ms, at_ms) if moment_ms <= until_ms]
                 events, self._applied = due[self._applied :], len(due)
             if at_ms > until_ms:
                 if events:

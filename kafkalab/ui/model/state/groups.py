@@ -82,7 +82,7 @@ class Groups:
         self._flights: dict[tuple[str, str, int], dict[int, InFlightLevel]] = {}
         """The in-flight records that brokers have reported, keyed by (share group, topic, partition) and then by broker id."""
 
-    def flight_of(self, group_id: str, partition: Partition) -> InFlightLevel | None:
+    def in_flight_records(self, group_id: str, partition: Partition) -> InFlightLevel | None:
         """Return a share group's in-flight records for a partition. Reports from earlier leader epochs are ignored, because record locks do
         not survive an epoch change.
         """
@@ -244,7 +244,7 @@ class Groups:
         many records after the start offset are already acknowledged or archived.
         """
         partition = topics[place.topic].partitions.get(place.partition) if place.topic in topics else None
-        if partition is None or (flight := self.flight_of(group.group_id, partition)) is None:
+        if partition is None or (flight := self.in_flight_records(group.group_id, partition)) is None:
             return 0
         place.committed = flight.start_offset
         return flight.count("acknowledged", "archived")

@@ -46,7 +46,7 @@ class Nodes:
         self._state_changed = state_changed
         self._away: dict[int, NodeState] = {}  # the states of nodes that are down or paused
         self._earlier_epochs: dict[int, int] = {}  # previous epochs of stopped or restarted brokers, kept until those brokers re-register
-        self._sighted: dict[int, NodeState] = {}  # the nodes of an attached cluster, as a client sees them
+        self._polled_states: dict[int, NodeState] = {}  # the nodes of an attached cluster, as a client sees them
         self._removed: set[int] = set()  # removed nodes, which delayed telemetry may still mention
         self.event_handlers: Final[EventHandlers] = {
             NodeSighted: self._node_observed,
@@ -68,7 +68,7 @@ class Nodes:
     @property
     def are_polled(self) -> bool:
         """Whether the app learns about the nodes by polling them as a Kafka client. If so, changes between two polls are not observed."""
-        return bool(self._sighted)
+        return bool(self._polled_states)
 
     def is_away(self, node_id: int) -> bool:
         """Whether a node is down or paused."""
@@ -80,7 +80,7 @@ class Nodes:
 
     def is_offline(self, node_id: int) -> bool:
         """Whether a node's replicas are unreachable because the node is down, is paused, or has not registered since it started."""
-        return node_id in self._away or node_id in self._earlier_epochs or self._sighted.get(node_id) is NodeState.FENCED
+        return node_id in self._away or node_id in self._earlier_epochs or self._polled_states.get(node_id) is NodeState.FENCED
 
     def get_or_add(self, node_id: int, at_ms: float, change: ChangeSet) -> Node:
         """Return the node with this id, adding it if it is unknown."""
@@ -128,7 +128,7 @@ class Nodes:
         self._state_changed(node, old_state, at_ms, change)
 
     def _state_of(self, node: Node) -> NodeState:
-        known = self._away.get(node.node_id) or self._sighted.get(node.node_id)
+        known = self._away.get(node.node_id) or self._polled_states.get(node.node_id)
         if known is not None:
             return known
         if node.is_broker:
@@ -198,7 +198,7 @@ class Nodes:
         node = self.get_or_add(event.node_id, event.at_ms, change)
         node.is_broker, node.is_controller, node.address, node.rack = event.is_broker, event.is_controller, event.address, event.rack
         node.cause, node.fenced = event.cause, event.presence == "fenced"
-        self._sighted[event.node_id] = NodeState(event.presence)
+        self._polled_states[event.node_id] = NodeState(event.presence)
         self._removed.discard(event.node_id)
         change.touch_node(event.node_id)
         self.refresh(node, event.at_ms, change)

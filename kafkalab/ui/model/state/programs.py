@@ -161,7 +161,7 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
     while True:
         # Within a group, only one connection reads each partition. Once that connection is known, other connections that read the partition
         # cannot belong to the group.
-        vacant = _vacant(assigned, readers, now_ms)
+        vacant = _groups_without_reader(assigned, readers, now_ms)
         rivals = Counter(tp for reader in unknown for tp in reader.level.reads)
         found = False
         for connection in unknown:
@@ -201,7 +201,9 @@ def _possible_groups(
     return tuple(sorted(wanted))
 
 
-def _vacant(assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connection], now_ms: float) -> dict[tuple[str, int], set[str]]:
+def _groups_without_reader(
+    assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connection], now_ms: float
+) -> dict[tuple[str, int], set[str]]:
     """For each partition, return the groups that are assigned the partition but have no known connection reading it."""
     vacant = dict(assigned)
     for reader in readers:

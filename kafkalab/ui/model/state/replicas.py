@@ -130,5 +130,5 @@ class ReplicaReports:
             if partition is not None:
                 partition.records.sample(span_ms)
                 partition.appended.sample(span_ms)
-            if partition is None or (partition.records.is_still and partition.appended.is_still):
+            if partition is None or (partition.records.is_idle and partition.appended.is_idle):
                 self._moving.discard(tp)

@@ -13,7 +13,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.timeline.rows import EventWriters, JoinedRow, TimelineRows, dots
 
-GROWS_FOR_MS: Final = 30_000.0
+MERGE_WINDOW_MS: Final = 30_000.0
 """Record losses within this interval are merged into one timeline row. The number of lost records can keep growing, because an isolated
 stale leader continues to acknowledge writes.
 """
@@ -29,7 +29,9 @@ class LedgerNarrator:
         self.event_writers: Final[EventWriters] = {RecordsLost: self._records_lost}
 
     def _records_lost(self, event: RecordsLost) -> None:
-        self._growing = {key: (joined, mark) for key, (joined, mark) in self._growing.items() if event.at_ms - mark.at_ms <= GROWS_FOR_MS}
+        self._growing = {
+            key: (joined, mark) for key, (joined, mark) in self._growing.items() if event.at_ms - mark.at_ms <= MERGE_WINDOW_MS
+        }
         key = event.topic, event.partition, event.leader_epoch
         if key not in self._growing:
             link = Link.of_partition(event.topic, event.partition)

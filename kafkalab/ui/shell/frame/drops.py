@@ -18,7 +18,7 @@ def dropped_paths(data: QMimeData) -> list[Path]:
     return [Path(url.toLocalFile()) for url in data.urls() if url.isLocalFile()]
 
 
-def take_drop(context: WindowContext, paths: list[Path], position: QPoint) -> None:
+def handle_drop(context: WindowContext, paths: list[Path], position: QPoint) -> None:
     """Handle dropped paths. If several handlers apply, offer them in a menu at ``position``."""
     try:
         offers = [(handler, path) for path in paths for handler in context.drop_handlers if handler.accepts(path)]

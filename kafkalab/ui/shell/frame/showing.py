@@ -56,7 +56,7 @@ class Showing(QObject):
     def refresh(self) -> None:
         """Update the page header. If the page's entity was deleted, go to the corresponding list page."""
         context, page = self._context, self._context.stage.page
-        context.stage.follow_offers()
+        context.stage.update_available_tabs()
         was, subject = self._subject, page.subject
         if was is not None and was.kind is page.kind and not context.cluster.exists(was):
             self._subject = None
@@ -82,7 +82,7 @@ class Showing(QObject):
                 found, actions=tuple(action for action in found.actions if action.action != "show" or context.home_of(action.link) != here)
             )
         stage.show_diagnosis(found)
-        stage.diagnosis.refuse_commands(context.gateway.why_not())
+        stage.diagnosis.disable_commands(context.gateway.why_not())
         offered = [name for name in (*page.buttons, page.primary) if name and not context.registry.restriction(name)]
         stage.head.show_buttons([context.registry[name] for name in offered if context.registry[name].isVisible()], page.primary)
         link = context.selection.link

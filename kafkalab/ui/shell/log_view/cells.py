@@ -37,7 +37,7 @@ CAPTURED_REQUESTS: Final = 500
 """How many captured Produce requests to search for record contents while the user is viewing the history."""
 
 
-class CellsQuestion(NamedTuple):
+class CellsRequest(NamedTuple):
     """A request to read an offset range from a replica. ``state`` identifies the state of the log, because the same range may hold
     different records after the log changes.
     """
@@ -56,13 +56,13 @@ class CellReader(QObject):
     def __init__(self, context: WindowContext, picture: LogPicture) -> None:
         super().__init__(picture)
         self._context, self._picture = context, picture
-        self._answers: dict[CellsQuestion, Cells | str] = {}
+        self._answers: dict[CellsRequest, Cells | str] = {}
         self._known = KnownRecords()
         self._capture: TransferReader | None = None
         self._give_way = GiveWay(self)
         self._writes: dict[str, tuple[Write, ...]] = {}  # keyed by topic name
-        self._recalled: list[CellsQuestion] = []
-        self._searched: list[CellsQuestion] = []
+        self._recalled: list[CellsRequest] = []
+        self._searched: list[CellsRequest] = []
         self._job: Job | None = None
         self._pause = QTimer(self, singleShot=True, interval=PAUSE_MS)
         self._pause.timeout.connect(self._ask)
@@ -83,7 +83,7 @@ class CellReader(QObject):
         ]
         return next((answer for question, answer in answers if isinstance(answer, str) or spot.offset < answer.end_offset), "")
 
-    def _visible_queries(self) -> list[CellsQuestion]:
+    def _visible_queries(self) -> list[CellsRequest]:
         wanted = [
             (
                 placed_lane.lane.partition,
@@ -99,7 +99,7 @@ class CellReader(QObject):
         for tp, node_id, offsets in wanted:
             if (partition := cluster.partition(*tp)) is not None and (replica := partition.replicas.get(node_id)) is not None:
                 state = replica.role, replica.log_end_offset, replica.high_watermark, replica.size_bytes, replica.outline
-                questions.append(CellsQuestion(tp, node_id, offsets, state))
+                questions.append(CellsRequest(tp, node_id, offsets, state))
         return questions
 
     def _ask(self) -> None:
@@ -117,8 +117,8 @@ class CellReader(QObject):
             work, take = partial(self._read, missing), partial(self._apply_cells, questions)
             self._job = self._context.jobs.start(work, owner=self, on_result=take, on_end=self._ended)
 
-    def _read(self, questions: list[CellsQuestion], job: Job) -> dict[CellsQuestion, Cells | str]:
-        answers: dict[CellsQuestion, Cells | str] = {}
+    def _read(self, questions: list[CellsRequest], job: Job) -> dict[CellsRequest, Cells | str]:
+        answers: dict[CellsRequest, Cells | str] = {}
         for question in questions:
             job.check()
             try:
@@ -128,7 +128,7 @@ class CellReader(QObject):
                 answers[question] = tr_message(str(error))
         return answers
 
-    def _apply_cells(self, questions: list[CellsQuestion], answers: dict[CellsQuestion, Cells | str]) -> None:
+    def _apply_cells(self, questions: list[CellsRequest], answers: dict[CellsRequest, Cells | str]) -> None:
         known = self._answers | answers
         self._answers, cells = {asked: known[asked] for asked in questions}, {}
         for question, answer in self._answers.items():
@@ -140,7 +140,7 @@ class CellReader(QObject):
         self._picture.set_cells(cells)
         self.answered.emit()
 
-    def _cached_cells(self, question: CellsQuestion) -> Cells:
+    def _cached_cells(self, question: CellsRequest) -> Cells:
         cluster = self._context.cluster
         partition = cluster.partition(*question.partition)
         if partition is None or (replica := partition.replicas.get(question.node_id)) is None:
@@ -153,7 +153,7 @@ class CellReader(QObject):
             self._recalled = questions
             self._picture.set_cells({question[:2]: self._cached_cells(question) for question in questions})
 
-    def _search_capture(self, questions: list[CellsQuestion]) -> None:
+    def _search_capture(self, questions: list[CellsRequest]) -> None:
         if questions == self._searched or self._context.cluster.attachment is not None:
             return
         self._searched, at_ms = questions, self._context.player.at_ms

@@ -36,7 +36,7 @@ class RecordBytesDialog(FormDialog):
         title = tr("Offset {offset} in {partition} on {node}").format(
             offset=format_offset(offset), partition=f"{topic}-{partition}", node=context.cluster.node_name(node_id)
         )
-        super().__init__(context.window, title, note=context.why_not_present(), width=640)
+        super().__init__(context.window, title, note=context.live_only_message(), width=640)
         self.batch: ShownBatch | None = None
         self._run: ByteRun | None = None
         self.where = label(tr("Reading…"), "muted", wrap=True, selectable=True)

@@ -243,9 +243,9 @@ class DiagnosisBox(QWidget):
                 button.clicked.connect(partial(self._choose, action))
                 self._buttons.addWidget(button)
                 button.show()
-            self.refuse_commands(self._refusal)
+            self.disable_commands(self._refusal)
 
-    def refuse_commands(self, reason: str) -> None:
+    def disable_commands(self, reason: str) -> None:
         """Disable the buttons that modify the cluster, and show ``reason`` as their tooltip. An empty reason re-enables them."""
         self._refusal = reason
         for button in self.findChildren(QPushButton):

@@ -257,7 +257,7 @@ class Stage(QWidget):
         shown.show()
         self.tab_changed.emit()
 
-    def follow_offers(self) -> None:
+    def update_available_tabs(self) -> None:
         """Update the tab bar for the current cluster, and switch away from a tab that no longer applies."""
         if self._shown is self.tab:
             self._show_tabs()

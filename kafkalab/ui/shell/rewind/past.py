@@ -141,7 +141,7 @@ class PastBar(QWidget):
         if not context.has_cluster:
             text = context.recording_words
         elif context.stage.tab.asks_cluster:
-            text = "▲ " + context.why_not_present()
+            text = "▲ " + context.live_only_message()
         else:
             text = tr("{ago}. The cluster is still running. Click Live to return to the present and run commands.").format(
                 ago=format_ago(player.history.end_ms - player.at_ms)

@@ -30,7 +30,7 @@ from kafkalab.ui.model.log_view.lanes import (
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_SECONDARY_PX, Theme
-from kafkalab.ui.widgets.log_picture.looks import Look, draw_box, looks_of
+from kafkalab.ui.widgets.log_picture.looks import Look, draw_box, record_styles
 from kafkalab.ui.widgets.painting import CENTRE, colour, draw_name, draw_name_among, draw_text, elided, line_rect, pen, rounded, text_width
 
 CELL_HEIGHT: Final = 30
@@ -151,7 +151,7 @@ class Drawing:
         return rect
 
     def _cell_style(self, lane: LogLane, kind: RecordKind) -> Look:
-        look = looks_of(self._theme, lane.colour)[kind]
+        look = record_styles(self._theme, lane.colour)[kind]
         self._legend.setdefault(kind, look)
         return look
 
@@ -235,7 +235,7 @@ class Drawing:
             for first, end in lane.holes_within(exact_from, axis.end)
             if exact_from < axis.end
         ]
-        for first, end, share in lane.removed_shares(axis.first, exact_from, ceil(SEGMENT_WIDTH_MIN / axis.step)):
+        for first, end, share in lane.compacted_fractions(axis.first, exact_from, ceil(SEGMENT_WIDTH_MIN / axis.step)):
             left, height = axis.x_of(first), CELL_HEIGHT if share >= 1 else min(CELL_HEIGHT * share, CELL_HEIGHT - 2)
             boxes.append(QRectF(left, placement.top, axis.x_of(min(end, exact_from)) - left, height))
         if boxes := [box for box in boxes if box.width()]:

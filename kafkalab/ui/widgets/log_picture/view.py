@@ -92,7 +92,7 @@ class LogPicture(PaintedView):
 
     def _reset_view(self) -> None:
         """Reset the view state, so that the display does not depend on what was shown before."""
-        self.viewport.forget_tail()
+        self.viewport.reset_follow_zoom()
         self.refresh()
         self._glide.stop()
 

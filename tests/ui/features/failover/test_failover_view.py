@@ -64,7 +64,7 @@ def test_partitions_that_lost_their_leader_come_first(qtbot: QtBot) -> None:
     assert rest.tip is not None and "replication stalled on" in rest.tip()
     qtbot.mouseClick(view, Qt.MouseButton.LeftButton, pos=rest.rect.center().toPoint())
     view.grab()
-    assert len(view._rows) == 200 and not view._rests
+    assert len(view._rows) == 200 and not view._summary_rows
     (back,) = (region for region in view.regions if region.name == "Affected first")
     qtbot.mouseClick(view, Qt.MouseButton.LeftButton, pos=back.rect.center().toPoint())
     view.grab()
@@ -183,10 +183,10 @@ def test_the_latest_trouble_is_scrolled_into_view(qtbot: QtBot) -> None:
     cluster = samples.failover_story(model)
     view = shown(qtbot, FailoverView(model))
     killed_ms = next(mark.at_ms for mark in model.failover.marks if mark.label == "broker 2 killed")
-    view.show_trouble()
+    view.show_latest_incident()
     assert view.follows, "it is in sight"
     cluster.run(model, 120_000, 1_000)
-    view.show_trouble()
+    view.show_latest_incident()
     assert not view.follows
     assert view.right_ms - view.span_ms < killed_ms < view.right_ms
     view.grab()

@@ -7,7 +7,7 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFontMetrics, QImage, QPainter
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.theme.eliding import fit_facts, fit_name, fit_remarked_name, fit_sentence
+from kafkalab.ui.theme.eliding import fit_annotated_name, fit_facts, fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.widgets.painting import draw_name
 
@@ -22,7 +22,7 @@ def metrics(qtbot: QtBot) -> QFontMetrics:
 def test_the_remark_is_dropped_before_the_name_is_elided(metrics: QFontMetrics) -> None:
     text, remark = "invoices stable · 2", " stable · 2"
     whole = metrics.horizontalAdvance(text)
-    shown = [fit_remarked_name(text, remark, metrics, width) for width in (whole, whole - 1, 40)]
+    shown = [fit_annotated_name(text, remark, metrics, width) for width in (whole, whole - 1, 40)]
     assert shown == [text, "invoices", fit_name("invoices", metrics, 40)]
 
 

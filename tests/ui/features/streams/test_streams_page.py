@@ -22,7 +22,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.streams import InstanceTasks, ProcessorFacts, StreamsFacts, SubtopologyFacts
 from kafkalab.lab.attached.poller import Poller
 from kafkalab.lab.attached.streams_groups import streams_facts
-from kafkalab.ui.features.streams.graph import ANY, PROCESSORS_MAX, GraphNode, TopologyClues, clues_of, graph_of
+from kafkalab.ui.features.streams.graph import ANY, PROCESSORS_MAX, GraphNode, TopologyInputs, graph_of, topology_inputs
 from kafkalab.ui.features.streams.layout import lay_out
 from kafkalab.ui.features.streams.tasks_picture import task_cards
 from kafkalab.ui.features.streams.words import ApplicationWords
@@ -203,13 +203,13 @@ def test_lines_join_their_nodes_and_pass_through_no_other(seed: int) -> None:
 def test_a_description_with_cycles_and_unknown_successors_is_drawn() -> None:
     nodes = [("a", ("b", "nowhere")), ("b", ("a", "b", "c")), ("c", ()), ("c", ("elsewhere",))]
     processors = [ProcessorFacts(name, "processor", "0", successors=successors) for name, successors in nodes]
-    graph = graph_of(TopologyClues("app", (), (*processors, ProcessorFacts("elsewhere", "source", "²", ("t", "t")))))
+    graph = graph_of(TopologyInputs("app", (), (*processors, ProcessorFacts("elsewhere", "source", "²", ("t", "t")))))
     assert drawn(lay_out(graph)) == (set(graph.nodes), set(graph.edges)) and len(graph.edges) == 6
 
 
 def test_a_topic_with_an_unknown_writer_is_not_assigned_a_writer() -> None:
     parts = (SubtopologyFacts("0", ("a",), tasks=2), SubtopologyFacts("1", ("b",), tasks=2), SubtopologyFacts("2", (), ("r",), tasks=3))
-    graph = graph_of(TopologyClues("app", parts, outputs=("r",), changelogs=(("app-two-changelog", 2), ("app-three-changelog", 3))))
+    graph = graph_of(TopologyInputs("app", parts, outputs=("r",), changelogs=(("app-two-changelog", 2), ("app-three-changelog", 3))))
     assert {(start.name, end.name) for start, end in graph.edges if start.kind == "tasks"} == {(ANY, "r"), (ANY, "two"), ("2", "three")}
 
 
@@ -232,7 +232,7 @@ def test_an_attached_cluster_gives_graph_tasks_and_reported_restores() -> None:
         reader = hub.open_reader()
         with closing(Poller(lab.bootstrap_servers, hub)) as poller:
             wait_for(lambda: (poller.poll(), model.apply(*reader.drain(), 1_000)) and "g" in model.streams.by_id, "the group is polled")
-    words = ApplicationWords(model, "g", graph := graph_of(clues_of(model, "g")))
+    words = ApplicationWords(model, "g", graph := graph_of(topology_inputs(model, "g")))
     assert (GraphNode("orders", "topic", "0"), GraphNode("in", "source", "0")) in graph.edges
     assert words.detail(GraphNode("counts", "store", "1")) == "1 task restoring · 25 %"
     assert [card.sentences[1:] for card in task_cards(words, 0)] == [["active: 0_0, 0_1, 1_0, 1_1", "1_1 restoring · 25% · 90 left"]]

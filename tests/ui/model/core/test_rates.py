@@ -19,7 +19,7 @@ def test_a_rate_is_the_mean_over_a_second_and_falls_to_zero() -> None:
     assert meter.rate == 1_000
     for _ in range(4):
         meter.sample(250)
-    assert meter.rate == 0 and meter.is_still
+    assert meter.rate == 0 and meter.is_idle
 
 
 def test_a_log_that_shrinks_did_not_restart() -> None:
@@ -59,7 +59,7 @@ def test_a_slow_producer_has_one_steady_rate_until_it_stops(interval_s: float, e
         if 25_000 < now_ms < 100_000:
             shown |= {format_record_rate(meter.rate), format_record_rate(traffic.rate)}
     assert shown == {expected}
-    assert meter.rate == traffic.rate == 0 and meter.is_still
+    assert meter.rate == traffic.rate == 0 and meter.is_idle
 
 
 def test_fast_traffic_is_not_smoothed() -> None:

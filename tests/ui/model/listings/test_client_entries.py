@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 from string import Formatter
 
-from kafkalab.analysis.error_catalog import CATALOG, is_passing
+from kafkalab.analysis.error_catalog import CATALOG, is_transient
 from kafkalab.engine.broker import error_numbers
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry import levels as lv
@@ -60,5 +60,5 @@ def test_rules_use_only_errors_and_numbers_that_the_engine_has() -> None:
 
 def test_a_change_of_leader_is_no_fault_of_a_client_unless_it_lasts() -> None:
     once = GivenError("NOT_LEADER_OR_FOLLOWER", "Produce", "orders-0", "", (), 0.0, 0.0)
-    assert is_passing(once) and is_passing(once._replace(times=50, last_ms=100.0)) and is_passing(once._replace(times=2, last_ms=1e6))
-    assert not is_passing(once._replace(times=50, last_ms=6_000.0)) and not is_passing(once._replace(error="MESSAGE_TOO_LARGE"))
+    assert is_transient(once) and is_transient(once._replace(times=50, last_ms=100.0)) and is_transient(once._replace(times=2, last_ms=1e6))
+    assert not is_transient(once._replace(times=50, last_ms=6_000.0)) and not is_transient(once._replace(error="MESSAGE_TOO_LARGE"))

@@ -18,7 +18,7 @@ from tests.unit.analysis.requests.rows import row_of
 
 def stands_an_hour_later(diagnosis: ClientDiagnosis) -> bool:
     diagnosis.cluster.now_ms += 3_600_000
-    diagnosis.end_silent()
+    diagnosis.expire_stale()
     (finding,) = diagnosis.findings.values()
     return not finding.is_over
 

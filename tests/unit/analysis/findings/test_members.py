@@ -14,7 +14,9 @@ from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 def test_member_removal_and_join_are_ordered_by_time_not_by_arrival(joined_ms: float, is_member: bool) -> None:
     members = Members()
     gone = (MemberStep("a", "gone"),)
-    members.note_gone(RebalanceStepped(at_ms=20.0, node_id=1, group_id="billing", coordinator_epoch=0, generation=1, members=gone))
+    members.record_removed_members(
+        RebalanceStepped(at_ms=20.0, node_id=1, group_id="billing", coordinator_epoch=0, generation=1, members=gone)
+    )
     members.learn(
         SimpleNamespace(
             row=SimpleNamespace(api_key=ApiKey.JOIN_GROUP, error_code=0, topics=("orders",)),

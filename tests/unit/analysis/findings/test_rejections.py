@@ -34,7 +34,7 @@ def examine(diagnosis: RejectedRequest, seconds: float, *rows: Row, weight: int 
         diagnosis.cluster.take_row(seen)
         diagnosis.on_request(seen)
     diagnosis.review()
-    diagnosis.end_silent()
+    diagnosis.expire_stale()
     return list(diagnosis.findings.values())
 
 

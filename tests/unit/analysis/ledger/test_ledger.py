@@ -354,7 +354,7 @@ def test_a_retry_behind_a_later_batch_is_reordered_and_retries_in_order_are_not(
 
 def test_evicted_entries_remain_in_the_counts(brokers: Brokers, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(writes, "CASES_MAX", 3)
-    monkeypatch.setattr(retries, "SETTLED_PRINTS_MAX", 4)
+    monkeypatch.setattr(retries, "SETTLED_FINGERPRINTS_MAX", 4)
     for number in range(20):
         brokers.send(chr(65 + number), 2 * number, BatchFate.ERROR)
         brokers.send(chr(65 + number), 2 * number + 1)

@@ -285,7 +285,7 @@ def test_a_request_flood_evicts_only_its_own_rows_and_its_tail_is_written_last(p
 
 
 def test_the_printed_open_command_never_points_before_the_failure() -> None:
-    assert file.opening_line(Path("run.kafkalab"), 1.2341) == "kafkalab open run.kafkalab --at +1.235"
+    assert file.open_command_line(Path("run.kafkalab"), 1.2341) == "kafkalab open run.kafkalab --at +1.235"
 
 
 # --- what users have stored --------------------------------------------------------------------------

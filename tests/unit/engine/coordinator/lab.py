@@ -155,7 +155,7 @@ class FakeLog:
             batches.insert(max(0, len(batches) - self.tail_batches), b"")
         yield from batches
 
-    def deletion_of_committed(self, tp: TopicPartition) -> Callable[[], None]:
+    def committed_records_deleter(self, tp: TopicPartition) -> Callable[[], None]:
         count = len(self._batches[tp])
         return lambda: self._batches[tp].__delitem__(slice(count))
 

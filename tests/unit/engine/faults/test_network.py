@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from kafkalab.engine.faults.network import CLIENTS, GIVEN_UP, LinkFault, LinkFaults, LinkQueue, giving_up_ms
+from kafkalab.engine.faults.network import CLIENTS, GIVEN_UP, LinkFault, LinkFaults, LinkQueue, retransmission_timeout_ms
 
 
 class Script:
@@ -94,8 +94,8 @@ def test_total_packet_loss_closes_the_connection_after_15_minutes() -> None:
     queue = LinkQueue(Random(1))
     queue.set_fault(LinkFault(1, 2, loss=1.0), 0.0)
     queue.put("a", 1, 0.0)
-    assert arrivals(queue) == [(giving_up_ms(), GIVEN_UP)]
-    assert giving_up_ms() == pytest.approx(924_600)  # tcp(7): tcp_retries2
+    assert arrivals(queue) == [(retransmission_timeout_ms(), GIVEN_UP)]
+    assert retransmission_timeout_ms() == pytest.approx(924_600)  # tcp(7): tcp_retries2
 
 
 def test_a_changed_fault_applies_to_data_in_flight() -> None:

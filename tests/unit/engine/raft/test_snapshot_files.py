@@ -214,7 +214,7 @@ def test_at_the_start_a_snapshot_beyond_the_log_replaces_it(tmp_path: Path) -> N
     assert (metadata_log.log_start_offset, metadata_log.log_end_offset, metadata_log.latest_epoch) == (400, 400, 5)
     assert [snapshot_id.end_offset for snapshot_id in store.ids] == [400]
     assert metadata_log.end_offset_for_epoch(5) == (5, 400)
-    assert metadata_log.snapshot_instead_of(400, 5) is None
+    assert metadata_log.snapshot_for_fetch(400, 5) is None
 
 
 @pytest.mark.expects_warnings
@@ -255,17 +255,17 @@ def test_followers_must_fetch_the_snapshot_when_the_log_lacks_their_next_records
     fill(replica_log, 6, epoch=4)
     store = SnapshotStore(FileStorage(), tmp_path)
     metadata_log = SnapshottedLog(replica_log, store)
-    assert metadata_log.snapshot_instead_of(0, 0) is None, "there is no snapshot"
+    assert metadata_log.snapshot_for_fetch(0, 0) is None, "there is no snapshot"
     write(store, SnapshotId(epoch=2, end_offset=40), [b"state"])
     latest = SnapshotId(epoch=4, end_offset=80)
     write(store, latest, [b"state"])
-    assert metadata_log.snapshot_instead_of(0, 0) == latest, "an empty follower catches up faster with it"
-    assert metadata_log.snapshot_instead_of(10, 2) is None
-    assert metadata_log.snapshot_instead_of(10, 1) == latest, "the log has no epochs before that of the oldest snapshot"
+    assert metadata_log.snapshot_for_fetch(0, 0) == latest, "an empty follower catches up faster with it"
+    assert metadata_log.snapshot_for_fetch(10, 2) is None
+    assert metadata_log.snapshot_for_fetch(10, 1) == latest, "the log has no epochs before that of the oldest snapshot"
     metadata_log.delete_before(SnapshotId(epoch=2, end_offset=40))
-    assert metadata_log.snapshot_instead_of(39, 2) == latest
-    assert metadata_log.snapshot_instead_of(40, 2) is None
-    assert metadata_log.snapshot_instead_of(40, 3) == latest
+    assert metadata_log.snapshot_for_fetch(39, 2) == latest
+    assert metadata_log.snapshot_for_fetch(40, 2) is None
+    assert metadata_log.snapshot_for_fetch(40, 3) == latest
     assert metadata_log.end_offset_for_epoch(1) == (2, 40), "older epochs end at the end of the snapshot"
     assert metadata_log.end_offset_for_epoch(3) == (2, 60)
 

@@ -35,7 +35,7 @@ def test_a_node_shares_a_core_with_busy_nodes_for_many_small_requests(
     core.reset_mock()
     clock.return_value = pause_s
     node.report_traffic()
-    assert (core.join_others.called, core.leave.called) == (joins, not joins)
+    assert (core.pin_to_shared_core.called, core.leave.called) == (joins, not joins)
 
 
 @on_linux
@@ -77,7 +77,7 @@ def test_an_os_error_when_setting_affinity_is_ignored(monkeypatch: pytest.Monkey
     loop = MagicMock()
     core = CoreAffinity(loop)
     with ThreadPoolExecutor(1) as thread:
-        thread.submit(core.join_others).result()
+        thread.submit(core.pin_to_shared_core).result()
         thread.submit(core.apply).result()
     assert not loop.call_later.called
 
@@ -86,5 +86,5 @@ def test_an_os_error_when_setting_affinity_is_ignored(monkeypatch: pytest.Monkey
 def test_the_main_thread_keeps_its_cores(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "sched_setaffinity", setting := MagicMock())
     monkeypatch.setattr(threading, "main_thread", threading.current_thread)
-    CoreAffinity(MagicMock()).join_others()
+    CoreAffinity(MagicMock()).pin_to_shared_core()
     assert not setting.called

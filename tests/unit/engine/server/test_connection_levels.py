@@ -21,7 +21,7 @@ async def test_outgoing_connections_count_as_node_traffic(served: Served) -> Non
     networks: list[NodeNetwork] = []
     sampler = LevelSampler(2, clock, sink, lambda: (0, 0), networks)
     network = NodeNetwork(asyncio.get_running_loop(), "broker-2-fetcher-0", lambda node_id: ("127.0.0.1", served.port))
-    network.on_traffic = sampler.asked_others
+    network.on_traffic = sampler.on_outbound_activity
     networks.append(network)
     answered: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
     network.send(1, ApiKey.METADATA, {"topics": [{"name": "orders"}]}, answered.set_result, timeout_ms=5_000)

@@ -8,7 +8,7 @@ from pathlib import Path
 import psutil
 
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
-from kafkalab.lab.nodes.starvation import CALM_MS, LOST_MAX_MS, StarvationDetector
+from kafkalab.lab.nodes.starvation import LOST_MAX_MS, RECOVERY_MS, StarvationDetector
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from tests.support.fakes.recording_sink import RecordingSink
@@ -45,7 +45,7 @@ def test_a_starvation_is_reported_once_and_ends_after_a_calm_time() -> None:
     sleeper.wakes(10, late_ms=300)
     sleeper.wakes(25, late_ms=0)
     sleeper.wakes(1, late_ms=2_000, worked_ms=100)
-    sleeper.wakes(int(CALM_MS // 200), late_ms=0)
+    sleeper.wakes(int(RECOVERY_MS // 200), late_ms=0)
     assert [(type(event), event.wait_ms) for event in sleeper.sink.events] == [(StarvationBegan, 300)]
     sleeper.wakes(100, late_ms=0)
     assert [event.wait_ms for event in sleeper.sink.of(StarvationEnded)] == [1_900]

@@ -15,7 +15,7 @@ from kafkalab.testing.audit.faults import FAULTS, faults_named
 from kafkalab.testing.audit.output import KEPT_BYTES_MAX, OutputTail
 from kafkalab.testing.audit.progress import WORK_OF, Work
 from kafkalab.testing.audit.reports import Report, as_json, as_junit, case_lines
-from kafkalab.testing.audit.verdicts import AuditVerdict, Case, Run, Strike, api_to_strike, judge, judge_baseline
+from kafkalab.testing.audit.verdicts import AuditVerdict, Case, Run, Strike, judge, judge_baseline, trigger_api
 
 FAULT = {fault.name: fault for fault in FAULTS}
 ENDS = Run(status=0, duration_s=2, worked_s=1, apis=frozenset({"Produce", "Fetch"}), has_acknowledged_produce=True)
@@ -77,8 +77,8 @@ def test_a_program_has_to_work_without_a_fault(run: Run, words: str) -> None:
 
 
 def test_a_fault_applies_only_to_operations_the_client_uses() -> None:
-    assert [api_to_strike(FAULT[name], ENDS) for name in ("lost-answer", "failed-commit", "moved-leader")] == ["Produce", None, "Produce"]
-    assert api_to_strike(FAULT["lost-answer"], replace(ENDS, has_acknowledged_produce=False)) is None
+    assert [trigger_api(FAULT[name], ENDS) for name in ("lost-answer", "failed-commit", "moved-leader")] == ["Produce", None, "Produce"]
+    assert trigger_api(FAULT["lost-answer"], replace(ENDS, has_acknowledged_produce=False)) is None
 
 
 def test_no_character_breaks_a_report() -> None:

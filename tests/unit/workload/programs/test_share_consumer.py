@@ -12,7 +12,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey
 from kafkalab.lab.attached.coordinators import survey_groups
 from kafkalab.lab.attached.survey import BrokerSurvey
-from kafkalab.workload.orders import ClientOrders
+from kafkalab.workload.orders import ClientCommands
 from kafkalab.workload.programs.program import ProgramState
 from kafkalab.workload.programs.roster import ProgramRoster
 from tests.support.waiting import wait_for
@@ -33,7 +33,7 @@ JOBS = TopicPartition("jobs", 0)
 @pytest.mark.expects_warnings
 def test_it_finishes_its_records_through_a_kill_of_the_leader() -> None:
     with Lab(brokers=3, controllers=1, config=CONFIG) as lab, closing(ProgramRoster(lambda: lab.access)) as roster:
-        orders = ClientOrders(roster)
+        orders = ClientCommands(roster)
         lab.create_topic("jobs", partitions=1, replication_factor=3)
         orders.start_consumer("cook", "jobs", {**COOK, "work_ms": 10, "fails_on": "bad", "on_failure": "reject"})
         cook = roster.named("cook")
@@ -65,7 +65,7 @@ def test_it_finishes_its_records_through_a_kill_of_the_leader() -> None:
 @pytest.mark.thorough
 def test_it_fails_with_the_reason_if_the_id_is_that_of_a_consumer_group() -> None:
     with Lab(brokers=1, controllers=1, combined=True, config=CONFIG) as lab, closing(ProgramRoster(lambda: lab.access)) as roster:
-        orders = ClientOrders(roster)
+        orders = ClientCommands(roster)
         lab.create_topic("jobs", partitions=1, replication_factor=1)
         orders.start_consumer("reader", "jobs", {"group.id": "cooks"})
         wait_for(lambda: roster.named("reader").report.is_joined, "the consumer group")

@@ -126,7 +126,7 @@ class EpochGroup(ABC, Generic[MemberT]):
         """Return the epoch in which a partition was assigned to the member, or None if the member does not own the partition."""
 
     @property
-    def offsets_age_from_ms(self) -> int:
+    def retention_start_ms(self) -> int:
         """Always -1, which means that retention is measured from each offset's commit time."""
         return -1
 

@@ -16,7 +16,7 @@ from kafkalab.engine.zookeeper.ensemble.server.reporter import TreeReporter
 from kafkalab.engine.zookeeper.ensemble.server.state import ZkServerState
 from kafkalab.engine.zookeeper.ensemble.server.transactions import SessionEntry, attach_transaction, request_transaction
 from kafkalab.engine.zookeeper.ensemble.server.tree import TREE_READS, TREE_WRITES
-from kafkalab.engine.zookeeper.ensemble.server.words import WORD_BYTES, WORDS, answer_word
+from kafkalab.engine.zookeeper.ensemble.server.words import WORD_BYTES, WORDS, run_four_letter_command
 from kafkalab.engine.zookeeper.ensemble.wire import OpCode, WatchEvent, ZkCode, ZkFrames, ZkHandshake, ZkMalformed, ZkReply, ZkRequest
 
 WRITES_IN_FLIGHT_MAX: Final = 1_000
@@ -94,7 +94,7 @@ class ZkConversation:
         if len(self._first_bytes) < WORD_BYTES:
             self._first_bytes += data[: WORD_BYTES - len(self._first_bytes)]
             if self._first_bytes in WORDS:
-                self._channel.send(answer_word(self._first_bytes, self._server).encode())
+                self._channel.send(run_four_letter_command(self._first_bytes, self._server).encode())
                 self.close()
                 return
         if self.session_id:

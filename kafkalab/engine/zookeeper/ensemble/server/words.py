@@ -77,7 +77,7 @@ _WHILE_SERVING: Final[dict[bytes, Callable[[ZkServerState], str]]] = {b"srvr": _
 WORDS: Final = frozenset({b"isro", *_ALWAYS, *_WHILE_SERVING, *_NOT_SERVED})
 
 
-def answer_word(word: bytes, server: ZkServerState) -> str:
+def run_four_letter_command(word: bytes, server: ZkServerState) -> str:
     """Return the response to a four-letter command in ``WORDS``. Monitoring scripts depend on the exact wording."""
     if word in _NOT_SERVED:
         return f"{word.decode()} is not executed because it is not in the whitelist.\n"
