@@ -59,7 +59,7 @@ class ErrorEntry:
 
 _ACL: Final = "No ACL allows this operation for the client's principal, or an ACL denies it. Check with kafka-acls.sh --list."
 _START_REPLICAS: Final = translatable(
-    "The number of in-sync replicas is below min.insync.replicas. Start the brokers that are down, or lower that config."
+    "The number of in-sync replicas is below min.insync.replicas. Start the brokers that are down, or lower min.insync.replicas."
 )
 _TOO_FEW: Final = translatable("{in_sync} in sync, min.insync.replicas is {min_insync_replicas}")
 _NO_COORDINATOR_TOPIC: Final = translatable("the internal topic {coordinator_topic} has not been created yet (online brokers: {brokers})")
@@ -165,7 +165,8 @@ CATALOG: Final = {
         translatable("the client is not a member of group {group} (members: {members})"),
         translatable("group {group} is unknown to the coordinator"),
         advice=translatable(
-            "The member left the group or was removed. See the timeline for details. Only members can commit offsets for a non-empty group."
+            "The member left the group or was removed (see the timeline for details). While a group has members, only they can commit"
+            " its offsets."
         ),
     ),
     "ILLEGAL_GENERATION": _GENERATION,
@@ -176,7 +177,9 @@ CATALOG: Final = {
         translatable(
             "session.timeout.ms is {session_timeout_ms}, but the broker allows {min_session_timeout_ms} to {max_session_timeout_ms}"
         ),
-        advice=translatable("The limits are group.min.session.timeout.ms and group.max.session.timeout.ms."),
+        advice=translatable(
+            "The allowed range is set by the broker configs group.min.session.timeout.ms and group.max.session.timeout.ms."
+        ),
         setting="session.timeout.ms",
         client_tool_hint="session.timeout.ms must be between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
     ),

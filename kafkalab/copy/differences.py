@@ -91,12 +91,12 @@ def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source
             yield from _key_differences(comparison.transfer, source, target, may_have_expired=may_have_expired)
     elif surplus < 0:
         text = translatable(
-            "{partition}: the target is missing records that still exist on the source ({count:,} deleted). Check the target's "
-            "retention settings, delete the target topic and copy again."
+            "{partition}: records were deleted from the target ({count:,} in total) but still exist on the source. Check the target's"
+            " retention settings, then delete the target topic and copy it again."
         )
         yield Difference(text.format(partition=partition, count=-surplus), is_problem=True)
     elif surplus:
-        text = translatable("{partition}: records that have been deleted from the source still exist on the target ({count:,}).")
+        text = translatable("{partition}: the target still has records that were deleted from the source (count: {count:,}).")
         yield Difference(text.format(partition=partition, count=surplus))
     if comparison.has_new_timestamps:
         yield Difference(translatable("{partition}: the target replaced the timestamps (LogAppendTime).").format(partition=partition))
@@ -105,7 +105,7 @@ def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source
         text = translatable("{partition}: the target also has records that were not written by this copy operation (up to {count:,}).")
         yield Difference(text.format(partition=partition, count=foreign))
     if newer := len(range(bookmark.source_end, source.stop)):
-        text = translatable("{partition}: the source has newer records (up to {count:,}). Run the copy again to add them.")
+        text = translatable("{partition}: the source has up to {count:,} newer records. Run the copy again to add them to the target.")
         yield Difference(text.format(partition=partition, count=newer))
 
 
@@ -134,14 +134,14 @@ def _key_differences(transfer: PartitionTransfer, source: range, target: range, 
             missing.discard(key)
     if stale := [key for key in is_stale if is_stale[key]]:
         text = translatable(
-            "{partition}: keys that have been deleted from the source still exist on the target ({count:,}, for example {key}). To remove "
-            "them, write tombstones to the target, or delete the target topic and copy again."
+            "{partition}: keys such as {key} were deleted from the source ({count:,} in total) but still exist on the target. To "
+            "remove them, write tombstones to the target, or delete the target topic and copy it again."
         )
         yield Difference(text.format(partition=partition, count=len(stale), key=_key_text(min(stale))), is_problem=not may_have_expired)
     if missing:
         text = translatable(
-            "{partition}: the target is missing keys that still exist on the source ({count:,} deleted, for example {key}). Check the"
-            " target's retention settings, delete the target topic and copy again."
+            "{partition}: keys such as {key} were deleted from the target ({count:,} in total) but still exist on the source. Check "
+            "the target's retention settings, then delete the target topic and copy it again."
         )
         yield Difference(text.format(partition=partition, count=len(missing), key=_key_text(min(missing))), is_problem=True)
 

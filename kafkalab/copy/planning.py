@@ -120,13 +120,17 @@ class _Planner:
 
     def _choose_topics(self, available: Collection[str]) -> list[str]:
         missing = translatable(
-            "No source topic matches {name}. Internal topics and topics that this user is not authorized to describe are excluded."
+            "No source topic matches {name}. The search excludes internal topics and any topics that this user is not authorized to "
+            "describe."
         )
         names = self._chosen(available, self._options.topics or ["*"], missing)
         skipped = service_topics(available).intersection(names).difference(self._options.topics)
         if skipped:
             self._note(
-                translatable("Topics used by services (such as _schemas) are skipped unless you specify their exact names: {topics}"),
+                translatable(
+                    "These topics are skipped because they store data for other services (as _schemas does): {topics}. To copy "
+                    "them, specify their exact names."
+                ),
                 topics=", ".join(sorted(skipped)),
             )
         return [name for name in names if name not in skipped]
@@ -180,8 +184,8 @@ class _Planner:
             if any(not 0 <= retained[partition].offset <= offsets.start for partition, offsets in ranges.items()):
                 harmful.append(RETENTION_MS)
         text = translatable(
-            "{topic}: the target's default {key}={default} would delete copied records. "
-            "Keep them with --config {key}={value}, or accept the default with --drop-config {key}."
+            "{topic}: the target defaults to {key}={default}, which would delete copied records. Use --config {key}={value} to keep "
+            "the records, or --drop-config {key} to accept the default."
         )
         for key in harmful:
             if key in source and not self._options.decides(key):
@@ -191,8 +195,8 @@ class _Planner:
         version = max((stored_format(commit.metadata) for commit in commits.values()), default=FORMAT)
         if version > FORMAT:
             text = translatable(
-                "{topic}: the copy progress in group {group} was saved by a newer version of KafkaLab (format {version}). Update "
-                "KafkaLab to resume."
+                "{topic}: cannot resume the copy because a newer version of KafkaLab saved its progress (group {group}, format "
+                "{version}). Update KafkaLab."
             )
             raise CopyError(text.format(topic=topic.name, group=self._plan.bookmark_group, version=version))
         if len(existing.partitions) < topic.partitions:
@@ -206,15 +210,15 @@ class _Planner:
         count = sum(map(len, untracked.values()))
         if any(self._overlaps(partition, topic.ranges[partition], offsets) for partition, offsets in untracked.items() if offsets):
             text = translatable(
-                "{topic} already has records on the target (up to {count:,}), and there is no saved progress to resume from. Some of "
-                "the selected records are already there and would be duplicated. Delete the target topic, or select only newer "
-                "records with --since."
+                "{topic} already has up to {count:,} records on the target, and there is no earlier copy to resume. Some of the "
+                "selected records are already on the target, so copying them would create duplicates. Delete the target topic, or use"
+                " --since to copy only newer records."
             )
             raise CopyError(text.format(topic=topic.name, count=count))
         if count:
             text = translatable(
-                "{topic} already has records on the target (up to {count:,}), and there is no saved progress to resume from. "
-                "With --into-existing, all selected records are appended, and any that were copied before are duplicated."
+                "{topic} already has up to {count:,} records on the target, and there is no earlier copy to resume. --into-existing "
+                "appends all selected records, so records that were already copied will appear twice."
             )
             (self._plan.notes if self._options.into_existing else self._plan.problems).append(text.format(topic=topic.name, count=count))
         elif not (topic.is_continued or self._options.into_existing):
@@ -245,8 +249,8 @@ class _Planner:
             if (bookmark := earlier.get(partition)) is not None:
                 if start < bookmark.source_start:
                     text = translatable(
-                        "{partition}: records before offset {offset} cannot be added, because an earlier run started copying at "
-                        "that offset."
+                        "{partition}: an earlier run started copying at offset {offset}, so older records can no longer be added to "
+                        "the target."
                     )
                     self._note(text, partition=partition, offset=bookmark.source_start)
                     self._plan.differences.append(self._plan.notes[-1])

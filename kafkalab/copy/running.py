@@ -152,7 +152,9 @@ class _CopyRun:
             bookmark = transfer.bookmark
             report.arrived[partition.topic] = report.arrived.get(partition.topic, 0) + bookmark.copied
             if bookmark.next_count:
-                text = translatable("{partition}: records sent but not acknowledged by the target: {count:,}")
+                text = translatable(
+                    "{partition}: the target did not acknowledge some of the records sent to it. Unacknowledged records: {count:,}"
+                )
                 report.notes.append(text.format(partition=partition, count=bookmark.next_count))
             if bookmark.missed:
                 text = translatable(
@@ -287,11 +289,12 @@ class _CopyRun:
                 # timestamps. A timestamp limit that stays in effect causes visible errors instead.
                 if key == TIMESTAMP_TYPE:
                     text = translatable(
-                        "{topic}: timestamps cannot be preserved ({error}). To accept new timestamps, use --drop-config {key}."
+                        "{topic}: the original timestamps cannot be preserved ({error}). To copy the records with new timestamps, use"
+                        " --drop-config {key}."
                     )
                     raise CopyError(text.format(topic=topic.name, key=key, error=error)) from error
                 text = translatable(
-                    "{topic}: the target does not allow changing {key} ({error}), so the current limit applies to the copy."
+                    "{topic}: {key} could not be changed on the target ({error}), so the copied records are subject to the existing limit."
                 )
                 self._report.notes.append(text.format(topic=topic.name, key=key, error=error))
 

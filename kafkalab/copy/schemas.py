@@ -137,9 +137,11 @@ class _SchemaPlanner:
             self._report_missing(subject, ids)
 
     def _report_missing(self, subject: str, ids: list[SchemaId]) -> None:
-        text = translatable("{subject}: some records appear to use schema IDs that the source registry does not have, such as {id}.")
+        text = translatable("{subject}: some records appear to use schema IDs (such as {id}) that are not in the source registry.")
         if len(ids) == MISSES_MAX:
-            text = translatable("{subject}: stopped looking for schemas because {count} schema IDs were not found in the source registry.")
+            text = translatable(
+                "{subject}: the search for schemas was stopped because {count} schema IDs were missing from the source registry."
+            )
         self._plan.notes.append(text.format(subject=subject, id=ids[0], count=len(ids)))
         # Count this as a difference between the clusters only if the subject exists. Otherwise, the data is probably in some other binary
         # format that only appears to contain a schema id.

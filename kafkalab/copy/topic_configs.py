@@ -199,7 +199,7 @@ class ConfigPlanner:
                 self._note(topic, translatable("{topic}: {key}={value} does not apply to the target and is skipped."), key=key, value=value)
             elif default and _is_less_durable(key, value, default):
                 text = translatable(
-                    "{topic}: {key}={value} is skipped because it gives weaker durability than the target's default. To set it anyway, "
+                    "{topic}: {key}={value} is skipped because the target's default provides stronger durability. To set it anyway, "
                     "use --config."
                 )
                 self._note(topic, text, key=key, value=value)
@@ -222,7 +222,9 @@ class ConfigPlanner:
             return
         # Compare values instead of config sources, because brokers report a value derived from log.retention.hours as a default.
         if value == TOPIC_CONFIGS[key].default:
-            text = translatable("{topic}: the target's default {key}={default} applies instead of {value}. Use --config to change it.")
+            text = translatable(
+                "{topic}: {key} changes from {value} to {default}, which is the target's default. Use --config to set a different value."
+            )
             self._note(topic, text, key=key, value=value, default=default)
             return
         try:
@@ -251,5 +253,5 @@ class ConfigPlanner:
                 topic.suspended[key] = relaxed
                 topic.restore[key] = overrides.get(key)
         if topic.suspended:
-            text = translatable("{topic}: these configs are set temporarily during the copy to preserve timestamps: {configs}")
+            text = translatable("{topic}: to preserve timestamps, these configs are overridden until the copy finishes: {configs}")
             self._note(topic, text, configs=config_text(topic.suspended))

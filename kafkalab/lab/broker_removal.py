@@ -68,7 +68,9 @@ class BrokerRemoval:
         self._plan()
         for key in _REPLICATION_FACTORS:
             if int(settings[key]) > left:
-                text = translatable("{setting} is {value}, so topic creation would fail with fewer brokers. Add a broker first.")
+                text = translatable(
+                    "Removing this broker would cause topic creation to fail, because {setting} is {value}. Add another broker first."
+                )
                 raise HostError(text.format(setting=key, value=settings[key]))
         if active_controller(self._hub.levels())[0] < 0:
             raise HostError(

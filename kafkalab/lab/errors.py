@@ -39,7 +39,7 @@ class PortInUse(HostError):
         instead.
         """
         if proposed_port is None:
-            way_out = translatable("No free port range was found near that port.")
+            way_out = translatable("No free port range was found near the requested port.")
         elif listener is None:
             singular = translatable("Use port {port} instead.")
             way_out = singular if count == 1 else translatable("Ports {port} to {last} are free. Use port {port} instead.")

@@ -534,7 +534,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
     def _remove_broker(self, node_id: int, timeout: float) -> None:
         if self._planned().zookeepers and self._planned().controllers:
-            raise HostError(translatable("Brokers cannot be removed during a migration. Finish it or roll it back first."))
+            raise HostError(translatable("Brokers cannot be removed during a migration. Finish or roll back the migration first."))
         with self._removing:
             removal = BrokerRemoval(node_id, self._supervisor, self._admin, self.hub, self._wait_for_levels, timeout)
             removal.check(self._settings)

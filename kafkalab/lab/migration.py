@@ -282,7 +282,10 @@ class ClusterMigration:
         state = DriverState.INACTIVE if driver is None else driver.state
         if (awaited := awaited_state(modes)) is not None and not has_reached(state, awaited):
             if driver is not None and driver.unreadable:
-                text = translatable("{path} is not in Kafka's format, so its topic would be lost; fix or delete the znode")
+                text = translatable(
+                    "the znode {path} is not in Kafka's format, so the topic it describes would be lost in the migration; fix or "
+                    "delete the znode"
+                )
                 return text.format(path=driver.unreadable[0])
             if driver is not None and driver.awaited:
                 return translatable("the controllers are waiting for nodes {ids} to register").format(ids=listed(driver.awaited))

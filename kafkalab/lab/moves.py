@@ -125,8 +125,8 @@ class ReplicaMoves:
             client.pause(WAIT_INTERVAL_S)
         if is_hidden:
             text = translatable(
-                "Cannot apply a throttle: broker {broker} does not report its current throttle rate, so that rate could not be restored "
-                "afterward. Move the replicas without a throttle."
+                "Cannot apply a throttle because broker {broker} does not report its current throttle rate. KafkaLab needs that rate "
+                "to restore it after the move. Move the replicas without a throttle."
             )
             raise ClientError(text.format(broker=owner))
         return present

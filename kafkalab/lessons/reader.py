@@ -137,7 +137,10 @@ def _check_translation(source: SourceFile, words: SourceFile) -> None:
         counts = {f"{label}:": (len(original.labelled(label)), len(section.labelled(label))) for label in LABELS}
         for what, (wanted, found) in {**counts, "- [ ]": (len(original.choices), len(section.choices))}.items():
             if wanted != found:
-                text = translatable("The number of '{what}' entries differs: {wanted} in the lesson, {found} in the translation.")
+                text = translatable(
+                    "The translation must have the same number of '{what}' entries as the original lesson (expected {wanted}, "
+                    "found {found})."
+                )
                 raise LessonError(words.path, section.title.line, text.format(wanted=wanted, what=what, found=found))
         if section.right and section.right != original.right:
             raise LessonError(
@@ -407,9 +410,7 @@ class SectionReader:
     def _title(self) -> str:
         phrases = [phrase for _, phrase in self._draft([self._words.title])[0].spans]
         if not phrases or not all(phrase.is_fixed for phrase in phrases):
-            text = translatable(
-                "A heading must contain text and must not contain live values, because headings are shown before their steps run."
-            )
+            text = translatable("A heading cannot be empty. It also cannot contain live values, because it is shown before its step runs.")
             raise LessonError(self._words_path, self._words.title.line, text)
         return "".join(map(str, phrases))
 

@@ -148,7 +148,7 @@ class ClientCommands:
     @command(
         translatable("Remove {name}"),
         title=translatable("Remove client"),
-        tip=translatable("A running client is shut down gracefully first."),
+        tip=translatable("If the client is running, it is shut down gracefully before it is removed."),
     )
     def remove_program(self, name: str) -> None:
         """Stop a built-in client and remove it from the list."""

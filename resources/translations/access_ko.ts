@@ -245,7 +245,7 @@
       <translation>클라이언트에는 먼저 Describe가, 이어서 보통 Read나 Write가 필요합니다. Read와 Write에는 Describe가 포함됩니다.</translation>
     </message>
     <message>
-      <source>Write permission on any topic also allows this operation. Producers already need that permission.</source>
+      <source>This operation is also allowed for users with Write permission on at least one topic, which producers need anyway.</source>
       <translation>토픽 하나에라도 Write 권한이 있으면 허용되며, 프로듀서에는 어차피 그 권한이 필요합니다.</translation>
     </message>
     <message>
@@ -261,7 +261,7 @@
       <translation>이 ACL이 있는 동안에는 요청이 거부됩니다: {acl}</translation>
     </message>
     <message>
-      <source>During startup, a controller only accepts requests from super.users. Add the principal that the brokers and controllers use to that config.</source>
+      <source>During startup, a controller only accepts requests from super users. Add the principal used by the brokers and controllers to super.users.</source>
       <translation>시작 중인 컨트롤러는 super.users의 요청만 처리합니다. 브로커와 컨트롤러의 주체를 여기에 넣으세요.</translation>
     </message>
     <message>

@@ -15,7 +15,7 @@
   <context>
     <name>kafkalab/analysis/applications/odd_records.py</name>
     <message>
-      <source>The record at offset {offset} has a null value (a tombstone), unlike the others.</source>
+      <source>Unlike the other records, the record at offset {offset} has a null value (a tombstone).</source>
       <translation>오프셋 {offset}의 레코드는 다른 레코드와 달리 값이 null(툼스톤)입니다.</translation>
     </message>
     <message>
@@ -66,7 +66,7 @@
       <translation>그룹 참여 {span}</translation>
     </message>
     <message>
-      <source>{span} with a fetch pending</source>
+      <source>{span} waiting for fetch responses</source>
       <translation>페치 응답 대기 {span}</translation>
     </message>
     <message>
@@ -82,7 +82,7 @@
       <translation>쿼터 스로틀링 {span}</translation>
     </message>
     <message>
-      <source>{span} delayed by a rule</source>
+      <source>{span} of delay added by a rule</source>
       <translation>규칙에 의한 지연 {span}</translation>
     </message>
     <message>
@@ -325,7 +325,7 @@
   <context>
     <name>kafkalab/analysis/error_catalog.py</name>
     <message>
-      <source>The number of in-sync replicas is below min.insync.replicas. Start the brokers that are down, or lower that config.</source>
+      <source>The number of in-sync replicas is below min.insync.replicas. Start the brokers that are down, or lower min.insync.replicas.</source>
       <translation>동기화된 복제본이 min.insync.replicas보다 적습니다. 중지된 브로커를 시작하거나 이 설정을 낮추세요.</translation>
     </message>
     <message>
@@ -509,7 +509,7 @@
       <translation>코디네이터가 {group} 그룹을 모름</translation>
     </message>
     <message>
-      <source>The member left the group or was removed. See the timeline for details. Only members can commit offsets for a non-empty group.</source>
+      <source>The member left the group or was removed (see the timeline for details). While a group has members, only they can commit its offsets.</source>
       <translation>그룹을 떠났거나 제거되었습니다. 어느 쪽인지는 타임라인에 나옵니다. 그룹에 멤버가 있는 동안에는 멤버만 오프셋을 커밋할 수 있습니다.</translation>
     </message>
     <message>
@@ -521,7 +521,7 @@
       <translation>session.timeout.ms는 {session_timeout_ms}, 브로커의 허용 범위는 {min_session_timeout_ms}~{max_session_timeout_ms}</translation>
     </message>
     <message>
-      <source>The limits are group.min.session.timeout.ms and group.max.session.timeout.ms.</source>
+      <source>The allowed range is set by the broker configs group.min.session.timeout.ms and group.max.session.timeout.ms.</source>
       <translation>범위는 group.min.session.timeout.ms와 group.max.session.timeout.ms가 정합니다.</translation>
     </message>
     <message>
@@ -676,7 +676,7 @@
       <translation>{library}에는 멱등성 프로듀서가 없습니다. 컨슈머가 중복을 처리하도록 하거나 멱등성을 지원하는 라이브러리를 사용하세요.</translation>
     </message>
     <message>
-      <source>Keep one consumer open and subscribe only once. {library} does not support static membership.</source>
+      <source>{library} does not support static membership, so keep one consumer open and subscribe only once.</source>
       <translation>컨슈머 하나를 계속 열어 두고 한 번만 구독하세요. {library}은(는) 정적 멤버십을 지원하지 않습니다.</translation>
     </message>
     <message>
@@ -719,15 +719,15 @@
       <translation>레코드마다 커밋</translation>
     </message>
     <message>
-      <source>Each commit is a replicated write. Commit once per poll, or enable auto-commit (see {setting}).</source>
+      <source>Commits are expensive because each one is written to a log and replicated. Commit once per poll, or enable auto-commit (see {setting}).</source>
       <translation>커밋은 매번 복제되는 쓰기입니다. poll마다 한 번 커밋하거나 자동 커밋을 켜세요({setting} 참고).</translation>
     </message>
     <message>
-      <source>The reader waits for each commit. Set {setting} to commit periodically in the background.</source>
+      <source>The kafka-go reader blocks until each commit completes. Set {setting} so that it commits periodically in the background instead.</source>
       <translation>리더(Reader)가 커밋할 때마다 응답을 기다립니다. 백그라운드에서 주기적으로 커밋하도록 {setting} 값을 설정하세요.</translation>
     </message>
     <message>
-      <source>{client} committed {count} times in {span} for group {group}, advancing by one record each time.</source>
+      <source>{client} committed offsets for group {group} {count} times in {span}. Each commit advanced the offset by only one record.</source>
       <translation>{client} 클라이언트가 {group} 그룹에 {span} 동안 {count}번, 매번 레코드 하나씩 커밋했습니다.</translation>
     </message>
     <message>
@@ -858,7 +858,7 @@
       <translation>클라이언트의 작업량을 줄이거나 kafka-configs.sh로 {setting} 쿼터를 늘리세요.</translation>
     </message>
     <message>
-      <source>Broker {node} throttled {client} for up to {longest:,} ms at a time. Throttled requests within {span}: {count:,}.</source>
+      <source>Broker {node} throttled {client}. The longest delay was {longest:,} ms. Number of requests throttled in {span}: {count:,}.</source>
       <translation>브로커 {node}이(가) {client} 클라이언트의 속도를 한 번에 최대 {longest:,} ms 제한했습니다. {span} 안에 제한된 요청: {count:,}개.</translation>
     </message>
     <message>
@@ -885,7 +885,7 @@
       <translation>순서가 바뀔 위험</translation>
     </message>
     <message>
-      <source>Configure {setting} to wait for acknowledgments, so that records are written in the order they were sent.</source>
+      <source>Set {setting} so that the producer waits for acknowledgments. This keeps records in the order they were sent.</source>
       <translation>나중 쓰기가 이전 쓰기를 앞지르지 않도록, 확인 응답을 기다리게 {setting} 설정을 변경하세요.</translation>
     </message>
     <message>
@@ -912,7 +912,7 @@
       <translation>지연 시간이 중요하다면 {setting} 값을 1로 설정하세요.</translation>
     </message>
     <message>
-      <source>Records from {topic} reached {client} up to {span} late. The consumer asks the broker to hold each fetch until {size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting}).</source>
+      <source>Records from {topic} reached {client} with a delay of up to {span}. The consumer's configs tell the broker to wait until {size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting}) before responding to a fetch.</source>
       <translation>{topic}의 레코드가 {client}에 최대 {span} 늦게 도착했습니다. {size:,}바이트({setting})가 쌓일 때까지 최대 {wait}({wait_setting}) 동안 기다리도록 브로커에 요청하기 때문입니다.</translation>
     </message>
     <message>
@@ -928,7 +928,7 @@
       <translation>타임스탬프로 보아 {client}에서 레코드가 {span} 동안 대기한 뒤 {topic} 토픽으로 전송되었습니다.</translation>
     </message>
     <message>
-      <source>{client} sends one record per second. Each write probably waits for the default {setting} of 1 s.</source>
+      <source>{client} sends only one record per second. Each write is probably delayed by {setting}, which defaults to 1 s.</source>
       <translation>{client}에서 초당 레코드 1개를 전송합니다. 쓸 때마다 {setting} 기본값인 1초를 기다리는 것으로 보입니다.</translation>
     </message>
     <message>
@@ -999,11 +999,11 @@
       <translation>Kafka Streams는 close() 뒤에도 그룹에 남을 수 있습니다. 그러면 그 태스크는 {setting} 동안 기다립니다.</translation>
     </message>
     <message>
-      <source>This happened after a cluster fault. Increase {setting} to tolerate such outages.</source>
+      <source>This problem occurred after a fault in the cluster. Increase {setting} so that the consumer stays in its group during such outages.</source>
       <translation>그 전에 클러스터에 장애가 있었습니다. {setting} 값이 더 길면 장애를 넘길 수 있습니다.</translation>
     </message>
     <message>
-      <source>{client} stopped sending heartbeats when it was told to rejoin group {group}, and was removed from the group.</source>
+      <source>{client} was removed from group {group} because it stopped sending heartbeats after the coordinator asked it to rejoin.</source>
       <translation>{client}이(가) 그룹 {group}에 다시 참여하라는 응답을 받은 뒤 하트비트를 중단하여 그룹에서 제거되었습니다.</translation>
     </message>
     <message>
@@ -1094,7 +1094,7 @@
       <translation>클라이언트를 하나만 만들어 재사용하세요. 각 클라이언트는 닫힐 때까지 연결, 스레드, 버퍼를 차지합니다.</translation>
     </message>
     <message>
-      <source>{client} opened {count} connections in a row within {span} to send {api} requests. It probably creates a client for each task. Earlier connections still open: {open}.</source>
+      <source>{client} opened {count} connections, one after another, within {span} to send {api} requests. The application probably creates a new client for each task. Earlier connections that are still open: {open}.</source>
       <translation>{client}이(가) {span} 동안 연결 {count}개를 차례로 열어 {api} 요청을 보냈습니다. 작업마다 클라이언트를 만드는 것으로 보입니다. 열려 있는 이전 연결: {open}개.</translation>
     </message>
     <message>
@@ -1102,7 +1102,7 @@
       <translation>동기 전송</translation>
     </message>
     <message>
-      <source>If throughput matters, send many records before you flush or wait for their results, so that they are batched.</source>
+      <source>For higher throughput, send many records before you flush or wait for the results. This lets the producer batch the records.</source>
       <translation>처리량이 중요하면 배치로 묶이도록 여러 레코드를 보낸 뒤에 플러시하거나 결과를 기다리세요.</translation>
     </message>
     <message>
@@ -1118,7 +1118,7 @@
       <translation>레코드가 도착할 때까지 브로커가 요청을 대기시킬 수 있도록 {setting}을(를) 늘리세요.</translation>
     </message>
     <message>
-      <source>{client} sent {count:,} Fetch requests within {span} that returned no records.</source>
+      <source>{client} sent {count:,} Fetch requests within {span}, and none of them returned any records.</source>
       <translation>{client}이(가) {span} 동안 보낸 Fetch 요청 {count:,}개가 레코드 없이 반환되었습니다.</translation>
     </message>
   </context>
@@ -1157,7 +1157,7 @@
       <translation>리더가 중복 전송을 걸러 내도록 멱등성을 켜세요. {setting} 설정을 참고하세요.</translation>
     </message>
     <message>
-      <source>{client} received no acknowledgment for records sent to {partition} and retried them without idempotence.</source>
+      <source>{client} sent records to {partition}, received no acknowledgment, and resent them with idempotence disabled.</source>
       <translation>{client} 클라이언트가 {partition} 파티션의 레코드에 대한 확인을 받지 못해 멱등성 없이 다시 전송했습니다.</translation>
     </message>
     <message>
@@ -1181,7 +1181,7 @@
       <translation>{client} 클라이언트가 복제본 {replicas}개 중 브로커 {node}만 동기화된 상태에서 {partition} 파티션에 acks=all로 썼습니다. min.insync.replicas=1이므로 쓰기가 성공했습니다.</translation>
     </message>
     <message>
-      <source>min.insync.replicas is 1 for {topics}. If the followers fail, acks=all writes will succeed even though only the leader has stored them.</source>
+      <source>min.insync.replicas is 1 for {topics}. If the followers fail, acks=all writes will succeed even though only the leader has stored the records.</source>
       <translation>{topics}의 min.insync.replicas가 1이므로, 팔로워에 장애가 나면 리더 혼자 acks=all 쓰기에 성공 응답을 보냅니다.</translation>
     </message>
     <message>
@@ -1193,7 +1193,7 @@
       <translation>실행 중인 프로듀서마다 서로 다른 {setting} 값을 지정하세요.</translation>
     </message>
     <message>
-      <source>{client} (epoch {epoch}) received {error} because another producer ({twin}) started with the same transactional id, {name}, and was assigned epoch {newer}.</source>
+      <source>{client} received {error} because another producer ({twin}) started with the same transactional id, {name}. This bumped the producer epoch from {epoch} to {newer}.</source>
       <translation>{client} 클라이언트가 에포크 {epoch}에서 {error} 오류를 받았습니다. 다른 프로듀서({twin})가 같은 트랜잭션 ID({name})로 시작해 에포크 {newer}을(를) 받았기 때문입니다.</translation>
     </message>
     <message>
@@ -1236,11 +1236,11 @@
       <translation>배치를 받은 직후 중지됨</translation>
     </message>
     <message>
-      <source>Check the consumer's log for an error. If it stopped on purpose, commit its offsets and close it before exiting.</source>
+      <source>Check the consumer's log for an error. If the consumer was meant to stop, commit its offsets and close it before the application exits.</source>
       <translation>컨슈머 로그에서 오류를 확인하세요. 의도한 중지라면 종료 전에 오프셋을 커밋하고 컨슈머를 닫으세요.</translation>
     </message>
     <message>
-      <source>{client} stopped right after it received the record at offset {offset} of {partition}, without committing the offset.</source>
+      <source>{client} received the record at offset {offset} of {partition}, then immediately stopped without committing the offset.</source>
       <translation>{client}에서 {partition}의 오프셋 {offset} 레코드를 받은 직후 커밋하지 않고 중지했습니다.</translation>
     </message>
     <message>
@@ -1264,7 +1264,7 @@
       <translation>로그 끝을 넘는 오프셋 커밋</translation>
     </message>
     <message>
-      <source>On its next run, the consumer will skip records or reset its offset. For each partition, commit the last processed offset + 1.</source>
+      <source>On its next run, the consumer will skip records or reset its offset. To avoid this, commit the last processed offset + 1 for each partition.</source>
       <translation>다음 실행에서 레코드를 건너뛰거나 오프셋이 재설정됩니다. 파티션마다 마지막으로 처리한 오프셋에 1을 더해 커밋하세요.</translation>
     </message>
     <message>
@@ -1280,11 +1280,11 @@
       <translation>처리 후 오프셋을 커밋하거나 자동 커밋을 활성화하세요({setting} 참고). 애플리케이션 종료 전에 컨슈머를 닫으세요.</translation>
     </message>
     <message>
-      <source>{client} started reading {partition} from offset {offset} and received the same records {count} times in a row.</source>
+      <source>{client} started reading {partition} from offset {offset} on {count} consecutive attempts and received the same records each time.</source>
       <translation>{client}에서 {count}회 연속으로 {partition}의 오프셋 {offset}부터 시작해 같은 레코드를 다시 받았습니다.</translation>
     </message>
     <message>
-      <source>The group's committed offset is ahead of this position. Do not seek at startup unless you want to reprocess records.</source>
+      <source>The consumer starts reading at an offset lower than the group's committed offset. Do not seek at startup unless you want to reprocess records.</source>
       <translation>그룹에 더 뒤의 오프셋이 커밋되어 있습니다. 의도한 재처리가 아니라면 시작할 때 seek를 호출하지 마세요.</translation>
     </message>
     <message>
@@ -1307,7 +1307,7 @@
       <translation>프로듀서가 커밋하거나 중단하게 하세요. 커밋 전의 레코드를 읽으려면 {setting} 설정을 바꾸세요.</translation>
     </message>
     <message>
-      <source>{client} is blocked at offset {offset} of {partition} (end offset {end}). It reads only committed records, and transaction {transaction} has been open for {span} (timeout: {timeout}).</source>
+      <source>{client} is blocked at offset {offset} of {partition} (end offset {end}). It reads only committed records, so it is waiting for transaction {transaction} to end. The transaction has been open for {span} (timeout: {timeout}).</source>
       <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}에서 기다립니다(끝은 {end}). 커밋된 레코드만 읽는데, {transaction} 트랜잭션이 {span} 동안 열려 있습니다(제한 시간 {timeout}).</translation>
     </message>
     <message>
@@ -1323,7 +1323,7 @@
       <translation>이전 레코드도 읽으려면 {setting} 설정으로 가장 이른 오프셋을 선택하세요. 그룹의 커밋이 없는 곳에만 적용됩니다.</translation>
     </message>
     <message>
-      <source>{client} found no committed offset for group {group} and started at the end of {topic}, probably because of {setting}. Offsets skipped: {count}.</source>
+      <source>{client} found no committed offset for group {group}, so it started reading at the end of {topic}. This is probably due to {setting}. Number of offsets skipped: {count}.</source>
       <translation>{client} 클라이언트가 {group} 그룹의 커밋된 오프셋을 찾지 못해 {topic} 토픽의 끝에서 시작했습니다. {setting} 설정 때문으로 보입니다. 건너뛴 오프셋: {count}개.</translation>
     </message>
     <message>
@@ -1343,7 +1343,7 @@
       <translation>범위를 벗어난 오프셋</translation>
     </message>
     <message>
-      <source>{setting} determines where the consumer resumes. The records may have been deleted by retention, or the topic may have been recreated.</source>
+      <source>The records may have been deleted by retention, or the topic may have been recreated. Use {setting} to choose where the consumer resumes.</source>
       <translation>어디서 이어 읽을지는 {setting} 설정이 정합니다. 보존 정책으로 레코드가 삭제되었거나 토픽이 다시 만들어졌을 수 있습니다.</translation>
     </message>
     <message>
@@ -1394,15 +1394,15 @@
       <translation>{client}이(가) 키 {key}을(를) {topic}의 파티션 {first}과(와) 파티션 {second} 모두에 썼습니다.</translation>
     </message>
     <message>
-      <source>Topic auto-created from a typo</source>
+      <source>Misspelled topic was auto-created</source>
       <translation>오타로 생성된 토픽</translation>
     </message>
     <message>
-      <source>Correct the name and delete the topic. To get an error instead of a new topic, disable {setting}.</source>
+      <source>Correct the topic name in the client and delete the misspelled topic. To make such typos fail with an error, disable {setting}.</source>
       <translation>이름을 고치고 토픽을 삭제하세요. 새 토픽 대신 오류를 받으려면 {setting} 설정을 끄세요.</translation>
     </message>
     <message>
-      <source>{client} requested topic {topic}, which was created automatically. Topic {near} already existed, so one of the names is probably a typo.</source>
+      <source>Topic {topic} was created automatically when {client} requested it. A topic with a similar name, {near}, already existed, so one of the names is probably a typo.</source>
       <translation>{client} 클라이언트가 요청한 {topic} 토픽이 없어서 생성되었습니다. 이미 {near} 토픽이 있었으므로 둘 중 하나는 오타로 보입니다.</translation>
     </message>
     <message>
@@ -1429,7 +1429,7 @@
       <translation>애플리케이션이 이 오류를 처리하는지 확인하세요.</translation>
     </message>
     <message>
-      <source>Only members can commit offsets for a non-empty group. If the consumer assigns partitions manually, give it its own {setting}. To reset offsets, stop the members first.</source>
+      <source>While a group has members, only they can commit its offsets. If the consumer assigns partitions manually, give it its own {setting}. To reset offsets, stop the members first.</source>
       <translation>비어 있지 않은 그룹의 오프셋은 멤버만 커밋할 수 있습니다. 파티션을 수동으로 할당한 컨슈머에는 별도의 {setting} 값을 지정하세요. 오프셋을 재설정하려면 먼저 멤버를 중지하세요.</translation>
     </message>
     <message>
@@ -1476,7 +1476,7 @@
       <translation>{client}에서 {subject}의 스키마를 등록하지 못했습니다.</translation>
     </message>
     <message>
-      <source>{client} could not register a schema for {subject} because it is not {direction} compatible.</source>
+      <source>{client} could not register a schema for {subject} because the schema is not {direction} compatible.</source>
       <translation>{direction} 호환성을 만족하지 않아 {client}에서 {subject}의 스키마를 등록하지 못했습니다.</translation>
     </message>
     <message>
@@ -1488,7 +1488,7 @@
       <translation>알 수 없는 스키마 ID</translation>
     </message>
     <message>
-      <source>Consumers cannot deserialize these records. Check that producers and consumers use the same schema registry, and that the schema was not deleted. Restart any producer that has cached IDs from an earlier registry.</source>
+      <source>Consumers cannot deserialize these records. Check that producers and consumers use the same schema registry, and that the schema was not deleted. If the registry was replaced, restart the producers to clear their cached schema IDs.</source>
       <translation>컨슈머가 이 레코드를 역직렬화할 수 없습니다. 프로듀서와 컨슈머가 같은 스키마 레지스트리를 사용하는지, 스키마가 삭제되지 않았는지 확인하세요. 이전 레지스트리의 ID를 캐시한 프로듀서는 재시작하세요.</translation>
     </message>
     <message>
@@ -1508,15 +1508,15 @@
       <translation>스키마 없는 레코드</translation>
     </message>
     <message>
-      <source>Consumers that use the registry cannot deserialize this record and report a magic byte error. Produce records with the registry's Avro, Protobuf or JSON Schema serializer.</source>
+      <source>Consumers that use the registry fail with a magic byte error when they deserialize this record. Produce records with the registry's Avro, Protobuf or JSON Schema serializer.</source>
       <translation>레지스트리를 사용하는 컨슈머는 이 레코드에서 매직 바이트 오류로 실패합니다. 레지스트리의 Avro, Protobuf 또는 JSON Schema 시리얼라이저를 사용하세요.</translation>
     </message>
     <message>
-      <source>{client} wrote a value without a schema ID to {place}, but the subject {subject} has a schema.</source>
+      <source>{client} wrote a record to {place}. Its value has no schema ID, although a schema is registered under the subject {subject}.</source>
       <translation>{subject} 서브젝트에 스키마가 있지만 {client}에서 스키마 ID가 없는 값을 {place}에 썼습니다.</translation>
     </message>
     <message>
-      <source>{client} wrote a key without a schema ID to {place}, but the subject {subject} has a schema.</source>
+      <source>{client} wrote a record to {place}. Its key has no schema ID, although a schema is registered under the subject {subject}.</source>
       <translation>{subject} 서브젝트에 스키마가 있지만 {client}에서 스키마 ID가 없는 키를 {place}에 썼습니다.</translation>
     </message>
   </context>
@@ -1535,7 +1535,7 @@
       <translation>{group} 그룹이 {count}번 전달한 끝에 {partition}의 오프셋 {offset}을(를) 보관 처리했습니다. {client} 클라이언트가 또 반납했습니다.</translation>
     </message>
     <message>
-      <source>Group {group} archived offset {offset} of {partition} after {count} deliveries because {client} did not acknowledge the record before its session ended.</source>
+      <source>Group {group} archived the record at offset {offset} of {partition} after {count} delivery attempts. {client} did not acknowledge the record before the share session ended.</source>
       <translation>{group} 그룹이 {count}번 전달한 끝에 {partition}의 오프셋 {offset}을(를) 보관 처리했습니다. 확인 응답 전에 {client} 클라이언트의 세션이 끝났습니다.</translation>
     </message>
     <message>
@@ -1559,11 +1559,11 @@
       <translation>max.poll.records를 낮추거나, 처리하는 동안 잠금을 갱신하거나, 그룹의 share.record.lock.duration.ms를 높이세요.</translation>
     </message>
     <message>
-      <source>{client} did not acknowledge {partition} @ {offsets} within the lock duration ({span}), so group {group} archived the records.</source>
+      <source>{client} did not acknowledge the records at offsets {offsets} in {partition} within the lock duration ({span}), so group {group} archived them.</source>
       <translation>{client} 클라이언트가 잠금 시간 {span} 안에 {partition} @ {offsets}에 확인 응답하지 않아 {group} 그룹이 이 레코드를 보관 처리했습니다.</translation>
     </message>
     <message>
-      <source>{client} did not acknowledge {partition} @ {offsets} within the lock duration ({span}), so the records will be redelivered.</source>
+      <source>{client} did not acknowledge records in {partition} (offsets: {offsets}) within the lock duration of {span}, so they will be redelivered.</source>
       <translation>{client} 클라이언트가 잠금 시간 {span} 안에 {partition} @ {offsets}에 확인 응답하지 않아 레코드가 다시 전달됩니다.</translation>
     </message>
   </context>
@@ -1606,7 +1606,7 @@
       <translation>{client}에 태스크가 없습니다. 애플리케이션 {group}의 스트림 스레드는 {threads}개이고 태스크는 {tasks}개입니다.</translation>
     </message>
     <message>
-      <source>State restore blocks processing</source>
+      <source>Processing blocked by state restoration</source>
       <translation>상태 복원으로 처리 지연</translation>
     </message>
     <message>
@@ -1614,7 +1614,7 @@
       <translation>재시작해도 state.dir을 유지하세요. {setting} 값이 1이면 다른 인스턴스가 저장소의 사본을 준비해 둡니다.</translation>
     </message>
     <message>
-      <source>{client} in application {group} has been restoring {topics} for {span}, with {left} offsets remaining. These tasks are blocked until the restore finishes: {tasks}.</source>
+      <source>{client} in application {group} has been restoring state from {topics} for {span} and is still {left} offsets behind. These tasks are blocked until the restore finishes: {tasks}.</source>
       <translation>애플리케이션 {group}의 {client}에서 {topics} 복원이 {span} 동안 진행 중이며 오프셋 {left}개가 남았습니다. 끝날 때까지 다음 태스크는 아무것도 처리하지 않습니다: {tasks}.</translation>
     </message>
   </context>
@@ -1661,7 +1661,7 @@
       <translation>{client}에서 {group} 그룹 참여를 완료하기 전에 {span} 만에 종료했습니다.</translation>
     </message>
     <message>
-      <source>{client} looked up group {group}, but did not join it within {span}.</source>
+      <source>{client} looked up the coordinator for group {group}, but did not join the group within {span}.</source>
       <translation>{client}에서 {group} 그룹을 조회했으나 {span} 동안 참여하지 않았습니다.</translation>
     </message>
     <message>
@@ -1677,7 +1677,7 @@
       <translation>{client}이(가) {topic}의 끝에서 시작해 레코드를 받지 못했습니다. 건너뛴 오프셋: {count:,}개.</translation>
     </message>
     <message>
-      <source>To read existing records, seek to the earliest offset, or see {setting}.</source>
+      <source>To read existing records, seek to the earliest offset or check the {setting} setting.</source>
       <translation>기존 레코드를 읽으려면 가장 오래된 오프셋으로 이동하거나 {setting}을(를) 확인하세요.</translation>
     </message>
     <message>
@@ -1721,7 +1721,7 @@
       <translation>{client}이(가) 그룹 {group}을(를) 떠나지 않고 종료했습니다. 세션이 만료될 때까지 파티션이 재할당되지 않습니다.</translation>
     </message>
     <message>
-      <source>Call close() in the polling thread before exiting. To stop that thread from another thread, call wakeup().</source>
+      <source>Call close() in the polling thread before exiting. To interrupt polling from another thread, call wakeup().</source>
       <translation>종료하기 전에 폴링 스레드에서 close()를 호출하세요. 다른 스레드에서 폴링 스레드를 멈추려면 wakeup()을 호출하세요.</translation>
     </message>
   </context>
@@ -1740,7 +1740,7 @@
       <translation>{client} 클라이언트는 {group} 그룹에서 파티션을 받지 못했습니다. 멤버 {members}개가 {topics} 토픽의 파티션 {count}개를 나눕니다.</translation>
     </message>
     <message>
-      <source>The assignor assigns partitions separately for each topic. Use {setting} to choose a round-robin or sticky assignor.</source>
+      <source>The current assignor distributes each topic's partitions separately. Use {setting} to switch to a round-robin or sticky assignor.</source>
       <translation>이 할당 전략은 토픽마다 따로 나눕니다. {setting} 설정으로 라운드 로빈이나 스티키 전략을 선택하세요.</translation>
     </message>
     <message>
@@ -1908,7 +1908,7 @@
       <translation>{name}, 세그먼트가 교체될 때까지 메모리에 있음</translation>
     </message>
     <message>
-      <source>to find the batch, a lookup scans {size} starting at this file position</source>
+      <source>to find the batch, the broker scans {size} from this file position</source>
       <translation>여기부터 읽어 찾습니다. 이 배치까지 {size}</translation>
     </message>
     <message>
@@ -1916,7 +1916,7 @@
       <translation>이 배치</translation>
     </message>
     <message>
-      <source>offset {offset} after adding the segment's base offset</source>
+      <source>offset {offset} (segment base offset + relative offset)</source>
       <translation>+ 세그먼트의 기준 오프셋 = {offset}</translation>
     </message>
     <message>
@@ -2395,7 +2395,7 @@
       <translation>{node}이(가) 첫 사본 추가</translation>
     </message>
     <message>
-      <source>{node} appended a batch that was sent later</source>
+      <source>{node} appended a later batch first</source>
       <translation>{node}이(가) 나중에 전송된 배치 추가</translation>
     </message>
     <message numerus="yes">
@@ -2441,7 +2441,7 @@
       <translation>공유 그룹의 어느 멤버도 수락하지 않음</translation>
     </message>
     <message>
-      <source>No rebalance or reset was recorded between the two fetches.</source>
+      <source>No rebalance or offset reset was recorded between the two fetches.</source>
       <translation>두 페치 사이에 기록된 리밸런스나 재설정이 없습니다.</translation>
     </message>
     <message>
@@ -2457,7 +2457,7 @@
       <translation>로그 시작 오프셋이 이 레코드를 지나감</translation>
     </message>
     <message>
-      <source>these records reused the offsets of lost records, and the group had already read past those offsets</source>
+      <source>these records were written at the same offsets as the lost records, and the group had already read past those offsets</source>
       <translation>그룹이 이미 가져갔다가 유실된 레코드와 오프셋이 같음</translation>
     </message>
     <message>
@@ -2505,7 +2505,7 @@
       <translation>{node}이(가) 응답하지 않은 이유를 설명하는 장애 기록이 없습니다.</translation>
     </message>
     <message>
-      <source>The /controller znode was deleted explicitly by a client or the controller. The controller's ZooKeeper session was still active.</source>
+      <source>A client or the controller itself deleted the /controller znode while the controller's ZooKeeper session was still active.</source>
       <translation>세션 종료 때문이 아니라 클라이언트나 컨트롤러 자신이 /controller를 삭제했습니다.</translation>
     </message>
     <message>
@@ -2783,7 +2783,7 @@
       <translation>그룹 외부에서 변경</translation>
     </message>
     <message>
-      <source>{groups}, {offsets} loaded in {span}</source>
+      <source>loaded {groups} and {offsets} in {span}</source>
       <translation>{groups}, {offsets} 로드에 {span} 소요</translation>
     </message>
     <message numerus="yes">
@@ -2863,7 +2863,7 @@
       <translation>새 리더 {new}이(가) 받기 전에 {old}이(가) acks=1로 확인 응답했습니다</translation>
     </message>
     <message>
-      <source>{new} became the leader without these records</source>
+      <source>{new} did not have these records when it became the leader</source>
       <translation>{new}이(가) 이 레코드 없이 리더가 되었습니다</translation>
     </message>
     <message>
@@ -2916,7 +2916,7 @@
       <translation>불완전한 레코드 없음</translation>
     </message>
     <message numerus="yes">
-      <source>{node} lost a log directory with {n} replicas</source>
+      <source>a log directory containing {n} replicas failed on {node}</source>
       <translation>
         <numerusform>{node}이(가) 복제본 {n}개가 있는 로그 디렉터리를 잃음</numerusform>
       </translation>
@@ -3233,7 +3233,7 @@
       <translation>{name} 재할당 취소됨</translation>
     </message>
     <message>
-      <source>{name} has moved</source>
+      <source>{name} was reassigned</source>
       <translation>{name} 이동 완료</translation>
     </message>
     <message>

@@ -122,7 +122,7 @@
       <translation>열린 연결이 없습니다.</translation>
     </message>
     <message>
-      <source>Include connections from nodes and the app</source>
+      <source>Include connections from cluster nodes and KafkaLab</source>
       <translation>노드와 앱의 연결 포함</translation>
     </message>
     <message numerus="yes">
@@ -244,7 +244,7 @@
       <translation>클라이언트 연결…</translation>
     </message>
     <message>
-      <source>Addresses for clients on this machine, in containers and elsewhere</source>
+      <source>Shows the addresses that clients can use to connect from this machine, a container or another machine</source>
       <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
     </message>
   </context>

@@ -16,7 +16,7 @@
       <translation>외부 클러스터에서는 클라이언트 목록을 볼 수 없습니다. 컨슈머 그룹의 멤버는 그룹 탭에서 확인하세요.</translation>
     </message>
     <message>
-      <source>Requests cannot be captured on attached clusters. Connect your client to a cluster managed by KafkaLab.</source>
+      <source>Requests cannot be captured on attached clusters. To capture them, connect your client to a cluster managed by KafkaLab.</source>
       <translation>외부 클러스터에서는 요청을 캡처할 수 없습니다. KafkaLab이 실행하는 클러스터에 클라이언트를 연결하세요.</translation>
     </message>
     <message>
@@ -137,7 +137,7 @@
       <translation>이 클러스터는 다른 창에 열려 있습니다</translation>
     </message>
     <message>
-      <source>Two clusters cannot share a data directory. Switch to that window, or choose another directory for a new cluster.</source>
+      <source>Two clusters cannot share a data directory. Switch to the other window, or start a new cluster in a different directory.</source>
       <translation>두 클러스터가 데이터 디렉터리를 공유할 수 없습니다. 그 창에서 계속하거나 새 클러스터에 사용할 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
@@ -445,7 +445,7 @@
       <translation>Compose 파일 열기</translation>
     </message>
     <message>
-      <source>{folder} no longer contains a cluster. Reconnect the drive, or delete this entry.</source>
+      <source>No cluster was found in {folder}. If it is on a disconnected drive, reconnect the drive. Otherwise, delete this entry.</source>
       <translation>{folder}에 더 이상 클러스터가 없습니다. 디스크를 연결하거나 항목을 삭제하세요.</translation>
     </message>
     <message>

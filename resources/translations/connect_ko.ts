@@ -431,7 +431,7 @@
       <translation>세부 정보</translation>
     </message>
     <message>
-      <source>Changes recorded in Connect's internal topics appear here once a connector has been created and KafkaLab has detected those topics.</source>
+      <source>This list shows the changes that Connect records in its internal topics. It is empty until a connector is created and KafkaLab detects those topics.</source>
       <translation>커넥터가 있고 내부 토픽을 찾으면 워커가 내부 토픽에 쓰는 내용이 여기에 나타납니다.</translation>
     </message>
     <message>
@@ -541,7 +541,7 @@
       <translation>지금은 커넥터를 읽을 수 없습니다.</translation>
     </message>
     <message>
-      <source>KafkaLab needs your permission to contact this worker. Until you grant it, connectors are read-only, and KafkaLab relies on config names alone to detect and mask passwords.</source>
+      <source>KafkaLab needs your permission to contact this worker. Until you grant it, connectors are read-only, and passwords are masked only if KafkaLab can recognize them by their config names.</source>
       <translation>이 주소에 연결하려면 허용이 필요합니다. 그전에는 커넥터가 읽기 전용이며, 비밀번호는 설정 이름으로만 판별합니다.</translation>
     </message>
     <message>

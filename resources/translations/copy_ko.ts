@@ -33,11 +33,11 @@
   <context>
     <name>kafkalab/copy/differences.py</name>
     <message>
-      <source>{partition}: the target is missing records that still exist on the source ({count:,} deleted). Check the target's retention settings, delete the target topic and copy again.</source>
+      <source>{partition}: records were deleted from the target ({count:,} in total) but still exist on the source. Check the target's retention settings, then delete the target topic and copy it again.</source>
       <translation>{partition}: 원본에 남아 있는 레코드 {count:,}개가 대상에서 삭제되었습니다. 대상의 보존 설정을 확인하고, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
     <message>
-      <source>{partition}: records that have been deleted from the source still exist on the target ({count:,}).</source>
+      <source>{partition}: the target still has records that were deleted from the source (count: {count:,}).</source>
       <translation>{partition}: 원본에서 삭제된 레코드 {count:,}개가 대상에 남아 있습니다.</translation>
     </message>
     <message>
@@ -49,15 +49,15 @@
       <translation>{partition}: 이 복사가 쓰지 않은 레코드가 대상에 있습니다(최대 {count:,}개).</translation>
     </message>
     <message>
-      <source>{partition}: the source has newer records (up to {count:,}). Run the copy again to add them.</source>
+      <source>{partition}: the source has up to {count:,} newer records. Run the copy again to add them to the target.</source>
       <translation>{partition}: 원본에 새 레코드가 있습니다(최대 {count:,}개). 추가하려면 복사를 다시 실행하세요.</translation>
     </message>
     <message>
-      <source>{partition}: keys that have been deleted from the source still exist on the target ({count:,}, for example {key}). To remove them, write tombstones to the target, or delete the target topic and copy again.</source>
+      <source>{partition}: keys such as {key} were deleted from the source ({count:,} in total) but still exist on the target. To remove them, write tombstones to the target, or delete the target topic and copy it again.</source>
       <translation>{partition}: 원본에서 삭제된 키 {count:,}개가 대상에 남아 있습니다(예: {key}). 제거하려면 대상에 툼스톤을 쓰거나, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
     <message>
-      <source>{partition}: the target is missing keys that still exist on the source ({count:,} deleted, for example {key}). Check the target's retention settings, delete the target topic and copy again.</source>
+      <source>{partition}: keys such as {key} were deleted from the target ({count:,} in total) but still exist on the source. Check the target's retention settings, then delete the target topic and copy it again.</source>
       <translation>{partition}: 원본에 남아 있는 키 {count:,}개가 대상에서 삭제되었습니다(예: {key}). 대상의 보존 설정을 확인하고, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
   </context>
@@ -143,19 +143,19 @@
       <translation>비밀번호, SCRAM 자격 증명, 토큰은 클러스터에서 읽을 수 없으므로 복사되지 않습니다.</translation>
     </message>
     <message>
-      <source>No source topic matches {name}. Internal topics and topics that this user is not authorized to describe are excluded.</source>
+      <source>No source topic matches {name}. The search excludes internal topics and any topics that this user is not authorized to describe.</source>
       <translation>{name}에 해당하는 원본 토픽이 없습니다. 내부 토픽과 이 사용자가 조회할 수 없는 토픽은 제외됩니다.</translation>
     </message>
     <message>
-      <source>Topics used by services (such as _schemas) are skipped unless you specify their exact names: {topics}</source>
+      <source>These topics are skipped because they store data for other services (as _schemas does): {topics}. To copy them, specify their exact names.</source>
       <translation>서비스 토픽(예: _schemas)은 이름을 정확히 지정하지 않으면 제외됩니다: {topics}</translation>
     </message>
     <message>
-      <source>{topic}: the target's default {key}={default} would delete copied records. Keep them with --config {key}={value}, or accept the default with --drop-config {key}.</source>
+      <source>{topic}: the target defaults to {key}={default}, which would delete copied records. Use --config {key}={value} to keep the records, or --drop-config {key} to accept the default.</source>
       <translation>{topic}: 대상의 기본값 {key}={default} 때문에 복사한 레코드가 삭제됩니다. --config {key}={value} 옵션으로 보존하거나 --drop-config {key} 옵션으로 기본값을 사용하세요.</translation>
     </message>
     <message>
-      <source>{topic}: the copy progress in group {group} was saved by a newer version of KafkaLab (format {version}). Update KafkaLab to resume.</source>
+      <source>{topic}: cannot resume the copy because a newer version of KafkaLab saved its progress (group {group}, format {version}). Update KafkaLab.</source>
       <translation>{topic}: 더 새로운 KafkaLab이 {group} 그룹에 진행 상황을 저장했습니다(형식 {version}). 재개하려면 업그레이드하세요.</translation>
     </message>
     <message>
@@ -163,11 +163,11 @@
       <translation>{topic} 토픽의 파티션이 원본에는 {count}개, 대상에는 {found}개뿐입니다. 대상에 파티션을 추가하세요.</translation>
     </message>
     <message>
-      <source>{topic} already has records on the target (up to {count:,}), and there is no saved progress to resume from. Some of the selected records are already there and would be duplicated. Delete the target topic, or select only newer records with --since.</source>
+      <source>{topic} already has up to {count:,} records on the target, and there is no earlier copy to resume. Some of the selected records are already on the target, so copying them would create duplicates. Delete the target topic, or use --since to copy only newer records.</source>
       <translation>대상의 {topic} 토픽에 이번에 복사할 레코드를 포함한 레코드가 이미 있지만(최대 {count:,}개) 저장된 진행 상황이 없습니다. 추가하면 중복됩니다. 대상 토픽을 삭제하거나 --since로 새 레코드만 선택하세요.</translation>
     </message>
     <message>
-      <source>{topic} already has records on the target (up to {count:,}), and there is no saved progress to resume from. With --into-existing, all selected records are appended, and any that were copied before are duplicated.</source>
+      <source>{topic} already has up to {count:,} records on the target, and there is no earlier copy to resume. --into-existing appends all selected records, so records that were already copied will appear twice.</source>
       <translation>대상의 {topic} 토픽에 레코드가 이미 있지만(최대 {count:,}개) 저장된 진행 상황이 없습니다. --into-existing을 사용하면 선택한 레코드가 모두 추가되며, 이전에 복사한 레코드는 중복됩니다.</translation>
     </message>
     <message>
@@ -179,7 +179,7 @@
       <translation>{partition}: 열린 트랜잭션이 시작되는 오프셋 {offset}에서 복사가 끝납니다.</translation>
     </message>
     <message>
-      <source>{partition}: records before offset {offset} cannot be added, because an earlier run started copying at that offset.</source>
+      <source>{partition}: an earlier run started copying at offset {offset}, so older records can no longer be added to the target.</source>
       <translation>{partition}: 이전 복사가 오프셋 {offset}에서 시작했습니다. 더 오래된 레코드는 추가할 수 없습니다.</translation>
     </message>
     <message>
@@ -289,7 +289,7 @@
       <translation>중지했습니다.</translation>
     </message>
     <message>
-      <source>{partition}: records sent but not acknowledged by the target: {count:,}</source>
+      <source>{partition}: the target did not acknowledge some of the records sent to it. Unacknowledged records: {count:,}</source>
       <translation>{partition}: 전송했지만 대상의 확인 응답을 받지 못한 레코드 {count:,}개</translation>
     </message>
     <message>
@@ -301,11 +301,11 @@
       <translation>계획을 만든 뒤 저장된 진행 상황이 삭제되었습니다.</translation>
     </message>
     <message>
-      <source>{topic}: timestamps cannot be preserved ({error}). To accept new timestamps, use --drop-config {key}.</source>
+      <source>{topic}: the original timestamps cannot be preserved ({error}). To copy the records with new timestamps, use --drop-config {key}.</source>
       <translation>{topic}: 타임스탬프를 유지할 수 없습니다({error}). 새 타임스탬프를 허용하려면 --drop-config {key} 옵션을 사용하세요.</translation>
     </message>
     <message>
-      <source>{topic}: the target does not allow changing {key} ({error}), so the current limit applies to the copy.</source>
+      <source>{topic}: {key} could not be changed on the target ({error}), so the copied records are subject to the existing limit.</source>
       <translation>{topic}: 대상이 {key} 변경을 허용하지 않아({error}) 이 제한이 복사에 적용됩니다.</translation>
     </message>
     <message>
@@ -348,11 +348,11 @@
       <translation>{topics}의 레코드가 스키마를 사용하는 것으로 보입니다. 스키마를 복사하려면 양쪽 레지스트리가 필요합니다. {flags} 옵션을 지정하세요.</translation>
     </message>
     <message>
-      <source>{subject}: some records appear to use schema IDs that the source registry does not have, such as {id}.</source>
+      <source>{subject}: some records appear to use schema IDs (such as {id}) that are not in the source registry.</source>
       <translation>{subject}: 일부 레코드가 원본 레지스트리에 없는 스키마 ID를 사용하는 것으로 보입니다(예: {id}).</translation>
     </message>
     <message>
-      <source>{subject}: stopped looking for schemas because {count} schema IDs were not found in the source registry.</source>
+      <source>{subject}: the search for schemas was stopped because {count} schema IDs were missing from the source registry.</source>
       <translation>{subject}: 원본 레지스트리에 없는 ID가 {count}개 발견되어 스키마 검색을 중단했습니다.</translation>
     </message>
     <message>
@@ -416,7 +416,7 @@
       <translation>{topic}: {key}={value} 설정은 대상에 적용되지 않아 제외합니다.</translation>
     </message>
     <message>
-      <source>{topic}: {key}={value} is skipped because it gives weaker durability than the target's default. To set it anyway, use --config.</source>
+      <source>{topic}: {key}={value} is skipped because the target's default provides stronger durability. To set it anyway, use --config.</source>
       <translation>{topic}: {key}={value} 설정은 대상의 기본값보다 내구성이 낮아 제외합니다. 적용하려면 --config를 사용하세요.</translation>
     </message>
     <message>
@@ -424,7 +424,7 @@
       <translation>{topic}: min.insync.replicas를 {count}(으)로 낮춥니다.</translation>
     </message>
     <message>
-      <source>{topic}: the target's default {key}={default} applies instead of {value}. Use --config to change it.</source>
+      <source>{topic}: {key} changes from {value} to {default}, which is the target's default. Use --config to set a different value.</source>
       <translation>{topic}: {value} 대신 대상의 기본값 {key}={default} 설정이 적용됩니다. 바꾸려면 --config를 사용하세요.</translation>
     </message>
     <message>
@@ -436,7 +436,7 @@
       <translation>{topic}: {key}={value} 설정은 원본의 브로커 설정에서 가져옵니다. 제외하려면 --drop-config를 사용하세요.</translation>
     </message>
     <message>
-      <source>{topic}: these configs are set temporarily during the copy to preserve timestamps: {configs}</source>
+      <source>{topic}: to preserve timestamps, these configs are overridden until the copy finishes: {configs}</source>
       <translation>{topic}: 타임스탬프를 유지하기 위해 레코드를 복사하는 동안에만 다음 설정을 적용합니다: {configs}</translation>
     </message>
   </context>

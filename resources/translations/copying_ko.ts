@@ -84,7 +84,7 @@
       <translation>복제 계수</translation>
     </message>
     <message>
-      <source>Same as source, or the target's default if higher</source>
+      <source>Source value or target default, whichever is higher</source>
       <translation>원본과 동일, 대상의 기본값 이상</translation>
     </message>
     <message>

@@ -143,7 +143,7 @@
       <translation>{reason}. 브로커 {broker_id}이(가) {ms} ms 후에 포기했습니다(initial.broker.registration.timeout.ms). {remedy}</translation>
     </message>
     <message>
-      <source>the failure of log directory {names} could not be reported to the controllers within {ms} ms (log.dir.failure.timeout.ms)</source>
+      <source>the broker could not notify the controllers within {ms} ms (log.dir.failure.timeout.ms) that log directory {names} had failed</source>
       <translation>로그 디렉터리 {names}의 장애를 {ms} ms 안에 컨트롤러에 알리지 못했습니다(log.dir.failure.timeout.ms)</translation>
     </message>
   </context>
@@ -198,7 +198,7 @@
       <translation>호스트는 IP 주소, 10.0.0.0/8 같은 범위, 또는 전체를 뜻하는 *여야 합니다. Kafka는 호스트 이름을 비교하지 않습니다.</translation>
     </message>
     <message>
-      <source>Kafka compares hosts as strings. Enter this host as {host}.</source>
+      <source>Enter this host as {host}. Kafka compares hosts as strings, so other forms of the address do not match.</source>
       <translation>Kafka는 호스트를 문자열로 비교합니다. {host} 형식으로 입력하세요.</translation>
     </message>
     <message>
@@ -237,7 +237,7 @@
       <translation>유휴 상태의 활성 컨트롤러가 하이 워터마크를 올리기 위해 no-op 레코드를 쓰는 주기입니다. 0이면 쓰지 않습니다.</translation>
     </message>
     <message>
-      <source>A follower is removed from the ISR if it has not caught up to the leader's log end offset for this long.</source>
+      <source>How long a follower can go without catching up to the leader's log end offset before it is removed from the ISR.</source>
       <translation>이 시간 동안 리더의 로그 끝 오프셋을 따라잡지 못한 팔로워는 ISR에서 제외됩니다.</translation>
     </message>
     <message>
@@ -345,7 +345,7 @@
       <translation>컨트롤러가 선출을 시작하기 전에 리더나 투표를 기다리는 시간입니다. 최대 같은 길이의 무작위 시간이 더해집니다.</translation>
     </message>
     <message>
-      <source>How long a follower waits for a successful fetch before it becomes a candidate. A leader resigns if a majority of voters has not fetched within 1.5 times this timeout.</source>
+      <source>How long a follower waits for a successful fetch before it becomes a candidate. The leader resigns if it does not receive fetch requests from a majority of voters within 1.5 times this timeout.</source>
       <translation>팔로워가 후보가 되기 전에 페치 성공을 기다리는 시간입니다. 과반수가 이 시간의 1.5배 동안 페치하지 않으면 리더가 사임합니다.</translation>
     </message>
     <message>
@@ -388,7 +388,7 @@
       <translation>compression.type이 zstd일 때의 압축 레벨입니다.</translation>
     </message>
     <message>
-      <source>How long tombstones are kept in a compacted topic, so that a consumer reading from the start sees the deletions.</source>
+      <source>How long a compacted topic keeps tombstones. Consumers that read from the beginning need the tombstones to see which keys were deleted.</source>
       <translation>처음부터 읽는 컨슈머가 삭제를 알 수 있도록 컴팩션 토픽의 툼스톤을 보존하는 기간입니다.</translation>
     </message>
     <message>
@@ -400,7 +400,7 @@
       <translation>삭제된 세그먼트의 파일을 디스크에서 제거하기까지의 대기 시간입니다.</translation>
     </message>
     <message>
-      <source>Flush the log to disk after this many records. By default durability comes from replication.</source>
+      <source>The number of records after which the log is flushed to disk. By default, Kafka relies on replication rather than flushing for durability.</source>
       <translation>레코드가 이 개수만큼 쌓이면 로그를 디스크에 플러시합니다. 기본적으로 내구성은 복제로 확보합니다.</translation>
     </message>
     <message>
@@ -408,7 +408,7 @@
       <translation>로그를 디스크에 플러시하는 최대 간격입니다. 기본적으로 운영 체제가 결정합니다.</translation>
     </message>
     <message>
-      <source>Followers whose replication is throttled: a list of partition:broker, or * for all replicas.</source>
+      <source>The replicas to throttle on the follower side during replication, as a list of partition:broker pairs, or * for all replicas.</source>
       <translation>복제 속도를 제한할 팔로워입니다. 파티션:브로커 목록이며, *는 모든 복제본입니다.</translation>
     </message>
     <message>
@@ -452,7 +452,7 @@
       <translation>타임스탬프를 프로듀서가 정할지(CreateTime), 리더가 로그에 추가할 때 정할지(LogAppendTime) 지정합니다.</translation>
     </message>
     <message>
-      <source>The minimum ratio of uncompacted bytes to total bytes at which a log can be compacted.</source>
+      <source>A log is eligible for compaction once at least this fraction of its bytes is uncompacted.</source>
       <translation>전체 로그에서 컴팩션되지 않은 바이트가 이 비율에 이르면 컴팩션합니다.</translation>
     </message>
     <message>
@@ -595,7 +595,7 @@
       <translation>멤버 {member} 복귀(classic 프로토콜)</translation>
     </message>
     <message>
-      <source>sent no SyncGroup for {ms} ms</source>
+      <source>did not send a SyncGroup request within {ms} ms</source>
       <translation>{ms} ms 동안 SyncGroup을 보내지 않음</translation>
     </message>
     <message>
@@ -731,7 +731,7 @@
       <translation>할당을 저장하지 못함({error})</translation>
     </message>
     <message>
-      <source>no SyncGroup for {span}</source>
+      <source>did not send a SyncGroup request within {span}</source>
       <translation>{span} 동안 SyncGroup 없음</translation>
     </message>
     <message>
@@ -819,7 +819,7 @@
       <translation>세션 만료</translation>
     </message>
     <message>
-      <source>The coordinator removes the member on its next heartbeat. The member loses its partitions and must rejoin.</source>
+      <source>The coordinator removes the member from the group when the next heartbeat arrives. The member loses its partitions and must rejoin.</source>
       <translation>코디네이터가 다음 하트비트에서 멤버를 제거합니다. 멤버는 파티션을 잃고 다시 참여해야 합니다.</translation>
     </message>
     <message>
@@ -878,7 +878,7 @@
       <translation>{name}은(는) 최대 {size}바이트입니다.</translation>
     </message>
     <message>
-      <source>acks cannot be changed to or from 0, because it determines whether the client expects a response. Use {nearest} instead.</source>
+      <source>You cannot change acks to or from 0, because the client expects a response only when acks is not 0. Use {nearest} instead.</source>
       <translation>acks는 클라이언트가 응답을 기다릴지를 정하므로 0으로 바꾸거나 0에서 바꿀 수 없습니다. 대신 {nearest}을(를) 사용하세요.</translation>
     </message>
   </context>
@@ -945,7 +945,7 @@
       <translation>KafkaLab은 {api}을(를) 지원하지 않습니다.</translation>
     </message>
     <message>
-      <source>{api} is only sent by cluster nodes. Set from_nodes to match their requests.</source>
+      <source>Only cluster nodes send {api} requests. Set from_nodes to apply the rule to requests from nodes.</source>
       <translation>{api}은(는) 노드만 보냅니다. 노드의 요청에 적용하려면 from_nodes를 추가하세요.</translation>
     </message>
     <message>
@@ -971,7 +971,7 @@
       <translation>{error}. 이 파일을 삭제하고 재시작하세요. 브로커가 파일을 다시 만듭니다.</translation>
     </message>
     <message>
-      <source>{error}. Restore or delete this file and restart. Without it, deleted records may become readable again.</source>
+      <source>{error}. Restore or delete this file, then restart. If you delete the file, previously deleted records may become readable again.</source>
       <translation>{error}. 이 파일을 복원하거나 삭제하고 재시작하세요. 파일이 없으면 삭제된 레코드가 다시 읽힐 수 있습니다.</translation>
     </message>
   </context>
@@ -985,11 +985,11 @@
   <context>
     <name>kafkalab/engine/log/partition/message_formats.py</name>
     <message>
-      <source>{path} has records in message format {magic} at byte {position}. KafkaLab reads only format 2, so this replica stays offline and its records are unchanged. Use Apache Kafka to read them or to copy them to a new topic.</source>
+      <source>{path} contains records in message format {magic} at byte {position}. KafkaLab reads only format 2, so this replica will remain offline. The records have not been modified. Use Apache Kafka to read them or to copy them to a new topic.</source>
       <translation>{path}의 {position}바이트 위치에 메시지 형식 {magic}의 레코드가 있습니다. KafkaLab은 형식 2만 읽으므로 이 복제본은 오프라인 상태로 유지되며 레코드는 변경되지 않습니다. Apache Kafka로 읽거나 새 토픽으로 복사하세요.</translation>
     </message>
     <message>
-      <source>{path} has records in the unknown message format {magic} at byte {position}, so this replica stays offline and its records are unchanged. Use the Kafka version that wrote them.</source>
+      <source>{path} contains an unknown message format ({magic}) at byte {position}, so this replica will remain offline. Its records have not been modified. To read them, use the Kafka version that wrote them.</source>
       <translation>{path}의 {position}바이트 위치에 알 수 없는 메시지 형식 {magic}의 레코드가 있어 이 복제본은 오프라인 상태로 유지되며 레코드는 변경되지 않습니다. 이 레코드를 기록한 Kafka 버전을 사용하세요.</translation>
     </message>
   </context>
@@ -1110,7 +1110,7 @@
       <translation>페치 응답으로 확인</translation>
     </message>
     <message>
-      <source>controller {leader_id} (the leader in epoch {epoch}) requested truncating the metadata log to offset {offset}, which is below the high watermark {high_watermark}</source>
+      <source>controller {leader_id} (the leader in epoch {epoch}) told this node to truncate its metadata log to offset {offset}, which is below the high watermark {high_watermark}</source>
       <translation>에포크 {epoch}의 리더인 컨트롤러 {leader_id}이(가) 메타데이터 로그를 하이 워터마크 {high_watermark}보다 낮은 오프셋 {offset}까지 잘라내라고 요청합니다</translation>
     </message>
   </context>
@@ -1260,11 +1260,11 @@
       <translation>열린 트랜잭션 때문에 오프셋 {offset}부터는 컴팩션이 보류됩니다.</translation>
     </message>
     <message>
-      <source>Compaction stops at offset {offset} because that segment contains uncommitted records.</source>
+      <source>Compaction stops at offset {offset} because the segment at that offset contains uncommitted records.</source>
       <translation>컴팩션은 오프셋 {offset}에서 멈춥니다. 그 세그먼트에 커밋되지 않은 레코드가 있습니다.</translation>
     </message>
     <message>
-      <source>Records starting at offset {offset} cannot be compacted for another {span} (min.compaction.lag.ms).</source>
+      <source>Records from offset {offset} onward cannot be compacted for another {span} (min.compaction.lag.ms).</source>
       <translation>오프셋 {offset}부터의 레코드는 {span} 더 지나야 컴팩션할 수 있습니다(min.compaction.lag.ms).</translation>
     </message>
     <message>
@@ -1403,7 +1403,7 @@
       <translation>{client}의 보류된 {api} 해제</translation>
     </message>
     <message>
-      <source>held {api} request from {client} failed with an error</source>
+      <source>returned an error for the held {api} request from {client}</source>
       <translation>{client}의 보류된 {api}에 오류로 응답</translation>
     </message>
     <message>

@@ -114,7 +114,7 @@
       <translation>파티션 리더십, 최근 {span}</translation>
     </message>
     <message>
-      <source>Partition leadership, {span} ending at {time}</source>
+      <source>Partition leadership in the {span} before {time}</source>
       <translation>파티션 리더십, {time}까지 {span}</translation>
     </message>
     <message>
@@ -126,7 +126,7 @@
       <translation>모든 파티션</translation>
     </message>
     <message>
-      <source>Affected first</source>
+      <source>Show affected first</source>
       <translation>영향받은 순</translation>
     </message>
     <message>
@@ -308,7 +308,7 @@
       <translation>복제 정체 {seconds}초</translation>
     </message>
     <message>
-      <source>stalled {seconds} s</source>
+      <source>stalled for {seconds} s</source>
       <translation>정체 {seconds}초</translation>
     </message>
   </context>

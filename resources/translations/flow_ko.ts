@@ -282,7 +282,7 @@
       <translation>필터와 일치하는 토픽이나 애플리케이션이 없습니다.</translation>
     </message>
     <message>
-      <source>Names omit the prefix {prefix}</source>
+      <source>Names are shown without the prefix {prefix}</source>
       <translation>접두사 {prefix} 생략됨</translation>
     </message>
     <message numerus="yes">

@@ -215,7 +215,7 @@
       <translation>{time}에 시작된 {transaction} 때문에 read_committed 컨슈머가 {partition}의 오프셋 {offset}에서 멈춥니다.</translation>
     </message>
     <message>
-      <source>{transaction}, first seen at {time}, is blocking read_committed consumers of {partition} at offset {offset}.</source>
+      <source>{transaction} (first seen at {time}) is preventing read_committed consumers from reading {partition} from offset {offset} onward.</source>
       <translation>{time}에 처음 관찰된 {transaction} 때문에 read_committed 컨슈머가 {partition}의 오프셋 {offset}에서 멈춥니다.</translation>
     </message>
     <message>
@@ -525,7 +525,7 @@
       <translation>대기 취소</translation>
     </message>
     <message>
-      <source>Reset when empty</source>
+      <source>Reset when group is empty</source>
       <translation>그룹이 비면 재설정</translation>
     </message>
     <message>
@@ -621,7 +621,7 @@
       <translation>그룹 삭제</translation>
     </message>
     <message numerus="yes">
-      <source>Replaces {n} committed offsets. Undo restores them.</source>
+      <source>Replaces {n} committed offsets. You can undo this change.</source>
       <translation>
         <numerusform>커밋된 오프셋 {n}개를 바꿉니다. 실행 취소로 복원할 수 있습니다.</numerusform>
       </translation>

@@ -16,7 +16,7 @@
       <translation>코드</translation>
     </message>
     <message>
-      <source>This step has no equivalent commands in the selected format. Try the other format.</source>
+      <source>The selected format has no commands for this step. Try the other format.</source>
       <translation>이 단계는 이 형식으로 제공되지 않습니다. 다른 형식을 선택하세요.</translation>
     </message>
     <message>
@@ -35,7 +35,7 @@
       <translation>레슨: {progress}</translation>
     </message>
     <message>
-      <source>mystery exercises: {progress}</source>
+      <source>mystery lessons: {progress}</source>
       <translation>미스터리: {progress}</translation>
     </message>
     <message>
@@ -68,11 +68,11 @@
       <translation>{done}/{total}</translation>
     </message>
     <message>
-      <source>Mystery exercise: {title}</source>
+      <source>Mystery lesson: {title}</source>
       <translation>미스터리: {title}</translation>
     </message>
     <message>
-      <source>mystery exercise</source>
+      <source>mystery lesson</source>
       <translation>미스터리</translation>
     </message>
     <message>
@@ -259,7 +259,7 @@
       <translation>완료</translation>
     </message>
     <message>
-      <source>Each mystery exercise starts a cluster with a hidden fault. Use the symptoms to find the root cause, and then fix it.</source>
+      <source>Each mystery lesson starts a cluster with a hidden fault. Use the symptoms to find the root cause, and then fix it.</source>
       <translation>클러스터에 숨은 장애가 있어 사용자들이 불편을 겪고 있습니다. 근본 원인을 찾아 해결하세요.</translation>
     </message>
     <message>

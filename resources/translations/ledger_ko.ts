@@ -111,7 +111,7 @@
       <translation>{count} 항목으로 집계된 레코드가 없습니다.</translation>
     </message>
     <message>
-      <source>No records were lost, duplicated, reordered or skipped. Affected records appear here with the cause.</source>
+      <source>No records were lost, duplicated, reordered or skipped. If that happens, this tab lists the affected records and the cause.</source>
       <translation>유실되거나 중복되거나 순서가 바뀌거나 건너뛴 레코드가 없습니다. 생기면 원인과 함께 여기에 표시됩니다.</translation>
     </message>
     <message>

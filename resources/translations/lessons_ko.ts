@@ -177,7 +177,7 @@
       <translation>번역에는 글만 쓰고, 블록은 넣지 않습니다.</translation>
     </message>
     <message>
-      <source>The number of '{what}' entries differs: {wanted} in the lesson, {found} in the translation.</source>
+      <source>The translation must have the same number of '{what}' entries as the original lesson (expected {wanted}, found {found}).</source>
       <translation>여기에 '{what}' 항목이 레슨에는 {wanted}개, 번역에는 {found}개 있습니다.</translation>
     </message>
     <message>
@@ -233,7 +233,7 @@
       <translation>'undo:'는 되돌릴 'wrong:' 바로 다음에 쓰세요.</translation>
     </message>
     <message>
-      <source>A heading must contain text and must not contain live values, because headings are shown before their steps run.</source>
+      <source>A heading cannot be empty. It also cannot contain live values, because it is shown before its step runs.</source>
       <translation>제목에는 글이 있어야 하며, 측정값은 넣을 수 없습니다. 제목은 단계가 시작되기 전에 표시됩니다.</translation>
     </message>
     <message>

@@ -423,7 +423,7 @@
       <translation>원인: {cause}</translation>
     </message>
     <message numerus="yes">
-      <source>{n} replicas: {count} as leader, {total} in sync</source>
+      <source>{n} replicas: leader for {count}, {total} in sync</source>
       <translation>
         <numerusform>복제본 {n}개 중 리더 {count}개, ISR {total}개</numerusform>
       </translation>
@@ -607,7 +607,7 @@ Kafka 클라이언트를 {address}에 연결하면 여기에 표시됩니다.</t
       <translation>레코드 따라가기</translation>
     </message>
     <message>
-      <source>Send a record or click one to follow it.</source>
+      <source>To follow a record, send a new one or click an existing one.</source>
       <translation>레코드를 전송하거나 클릭하면 따라갈 수 있습니다.</translation>
     </message>
     <message>
@@ -651,7 +651,7 @@ Each moving label represents a real record and shows its key.</source>
       <translation>{node}을(를) 강제 종료해 장애를 재현하고 카드의 리더(★)를 지켜보세요. 브로커는 나중에 자동으로 재시작됩니다.</translation>
     </message>
     <message>
-      <source>The leader of this record's partition is {node}. Kill it to simulate a crash, and watch the star (★) and the arrows. The tour restarts the broker afterward.</source>
+      <source>The leader of this record's partition is {node}. Kill that broker to simulate a crash, and watch the leader marker (★) and the arrows. The tour restarts the broker afterward.</source>
       <translation>이 레코드가 있는 파티션의 리더는 {node}입니다. 강제 종료해 장애를 일으키고 별(★)과 화살표를 지켜보세요. 브로커는 나중에 자동으로 재시작됩니다.</translation>
     </message>
     <message>
@@ -691,7 +691,7 @@ Each moving label represents a real record and shows its key.</source>
       <translation>약 {seconds}초 뒤에 브로커의 세션이 만료됩니다({setting}).</translation>
     </message>
     <message>
-      <source>The broker's session expires after {setting}.</source>
+      <source>The broker's session expires when {setting} has elapsed.</source>
       <translation>{setting}만큼 지나면 브로커의 세션이 만료됩니다.</translation>
     </message>
   </context>

@@ -131,7 +131,7 @@
       <translation>더 이상 기록되지 않습니다.</translation>
     </message>
     <message>
-      <source>Stopped. Its files are still in the cluster's data directory.</source>
+      <source>ZooKeeper is stopped. Its files are still in the cluster's data directory.</source>
       <translation>중지되었습니다. 파일은 클러스터 디렉터리에 남아 있습니다.</translation>
     </message>
     <message>

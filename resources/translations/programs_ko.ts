@@ -305,7 +305,7 @@
       <translation>배치당 레코드</translation>
     </message>
     <message>
-      <source>Add real producers and consumers to watch their buffers and batches or simulate crashes. You can also start from an example.</source>
+      <source>Add real producers and consumers, or start from an example. You can then watch their buffers and batches, and simulate crashes.</source>
       <translation>실제 프로듀서와 컨슈머를 추가해 버퍼와 배치를 관찰하고 강제 종료해 보세요. 예제로 시작할 수도 있습니다.</translation>
     </message>
     <message>
@@ -365,19 +365,19 @@
       <translation>참여 중</translation>
     </message>
     <message numerus="yes">
-      <source>The client last reported {n} buffered records. Records that had not reached a broker are lost.</source>
+      <source>At its last report, the client had {n} records in its buffer. Any records that had not reached a broker are lost.</source>
       <translation>
         <numerusform>마지막 보고 때 버퍼에 레코드 {n}개가 있었습니다. 브로커에 도달하지 못한 레코드는 유실됩니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">
-      <source>The client last reported {n} acquired records. They were released for redelivery to other members when the connection closed.</source>
+      <source>At its last report, the client held {n} records. When the connection closed, they were released for redelivery to other members.</source>
       <translation>
         <numerusform>마지막 보고 때 레코드 {n}개를 보유하고 있었습니다. 연결이 끊기면서 다른 멤버에게 반납되었습니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">
-      <source>The group detects the crash only when the session times out. The client last reported {n} uncommitted records, which will be read again.</source>
+      <source>The group detects the crash only when the session times out. According to its last report, the client had {n} uncommitted records. Those records will be read again.</source>
       <translation>
         <numerusform>그룹은 세션 시간이 초과되어야 알아챕니다. 마지막 보고 때 커밋되지 않은 레코드 {n}개는 다시 읽힙니다.</numerusform>
       </translation>

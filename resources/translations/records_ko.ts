@@ -144,11 +144,11 @@
       <translation>시간대가 없는 타임스탬프는 이 컴퓨터의 시간으로 읽습니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>Empty values are imported as tombstones only if their value_encoding column is null. Lines: {lines}.</source>
+      <source>Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column and set it to null.</source>
       <translation>value_encoding 열이 null이 아니면 빈 값은 툼스톤이 아닙니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>The exporting tool reformatted whitespace or numbers in the JSON. Export raw data for an exact copy. Lines: {lines}.</source>
+      <source>The tool that exported this file reformatted whitespace or numbers in the JSON (lines: {lines}). For an exact copy, export the raw data.</source>
       <translation>내보낼 때 JSON의 공백이나 숫자가 바뀌었습니다. 원본 데이터를 포함하면 정확합니다. 줄: {lines}.</translation>
     </message>
     <message>
@@ -164,7 +164,7 @@
       <translation>레코드는 파일의 순서가 아니라 오프셋 순서로 씁니다.</translation>
     </message>
     <message>
-      <source>{program} exports decoded data. Records that were decoded with a schema are imported as JSON unless you choose a format.</source>
+      <source>{program} decodes records when it exports them. Records that originally used a schema are therefore imported as JSON unless you choose a format.</source>
       <translation>{program}에서는 디코딩된 데이터를 내보냅니다. 형식을 고르지 않으면 스키마로 디코딩된 데이터는 JSON으로 들어갑니다.</translation>
     </message>
     <message>
@@ -212,7 +212,7 @@
       <translation>표에 다음 텍스트 열이 없습니다: {names}.</translation>
     </message>
     <message>
-      <source>The column “{name}” mixes numbers and text, or uses a localized number format: “{cell}” on line {line}. Use a number format such as 1234.5, or import the column as text.</source>
+      <source>The column “{name}” mixes numbers and text, or uses a localized number format (see “{cell}” on line {line}). Write numbers like 1234.5, or import the column as text.</source>
       <translation>“{name}” 열에 숫자와 텍스트가 섞여 있거나 지역 표기의 숫자가 있습니다: {line}번째 줄의 “{cell}”. 숫자를 1234.5처럼 쓰거나 텍스트 열로 지정하세요.</translation>
     </message>
     <message>
@@ -227,7 +227,7 @@
   <context>
     <name>kafkalab/records/files/layouts.py</name>
     <message>
-      <source>The entries look like Kafka records but are missing the key or value field, so the entire entry is used as the record value.</source>
+      <source>The entries look like Kafka records, but the key or value field is missing. Each entry is therefore imported in full as the value of one record.</source>
       <translation>필드 이름은 레코드와 같지만 키나 값이 없습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
     </message>
     <message>
@@ -243,7 +243,7 @@
       <translation>객체에 “value” 필드만 있어 그 내용을 값으로 가져옵니다.</translation>
     </message>
     <message>
-      <source>Line {line} looks like a key-value record, but line {other} does not. All entries are therefore imported in full as record values.</source>
+      <source>Line {line} looks like a key-value record, but line {other} does not. Each entry is therefore imported as a record value, without being split into key and value.</source>
       <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 {other}번째 줄은 그렇지 않습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
     </message>
     <message>
@@ -251,7 +251,7 @@
       <translation>{line}번째 줄 안에 레코드 목록이 있으며, 전체를 값 하나로 가져옵니다.</translation>
     </message>
     <message>
-      <source>Line {line} looks like a key-value record, but the file does not start with JSON.</source>
+      <source>Line {line} looks like a key-value record in JSON format, but the beginning of the file is not JSON.</source>
       <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 파일이 JSON으로 시작하지 않습니다.</translation>
     </message>
     <message>
@@ -348,11 +348,11 @@
       <translation>Redpanda Console이 이 레코드의 바이트를 모두 저장하지 않았습니다. “Include raw data”를 켜고 저장하세요.</translation>
     </message>
     <message>
-      <source>{program} did not export this record in full. Export the topic with kafkalab export.</source>
+      <source>This record is incomplete in the export from {program}. Use kafkalab export to export the topic instead.</source>
       <translation>{program}에서 이 레코드의 바이트를 모두 저장하지 않았습니다. kafkalab export로 토픽을 내보내세요.</translation>
     </message>
     <message>
-      <source>{program} exported this record in decoded form (originally {encoding}). Choose a format to re-encode it, or export the raw bytes instead.</source>
+      <source>{program} decoded this record from {encoding} during the export. Choose a format to re-encode it, or export the raw bytes instead.</source>
       <translation>{program}에서 이 레코드를 {encoding} 형식에서 디코딩했습니다. 쓸 형식을 고르거나 원본 바이트를 내보내세요.</translation>
     </message>
   </context>
@@ -363,7 +363,7 @@
       <translation>{line}번째 줄은 머리글이 아닙니다. 비어 있거나 너무 아래에 있습니다.</translation>
     </message>
     <message>
-      <source>The row has {found} cells, but the table has {expected} columns. Check the delimiter and the quotes, and make sure that the file is complete.</source>
+      <source>The row has {found} cells, but the table has {expected} columns. Check the delimiter and quoting, and make sure that the file is not truncated.</source>
       <translation>이 행의 셀은 {found}개, 표의 열은 {expected}개입니다. 구분자와 따옴표, 파일이 완전한지 확인하세요.</translation>
     </message>
     <message>
@@ -387,7 +387,7 @@
       <translation>{line}번째 줄을 머리글로 읽습니다: “{cells}”. 그 위의 줄은 건너뜁니다.</translation>
     </message>
     <message>
-      <source>Line {line} looks like data, so the table is read without a header: “{cells}”.</source>
+      <source>Line {line} (“{cells}”) looks like data, so it is not treated as a header row.</source>
       <translation>{line}번째 줄이 데이터처럼 보여 머리글 없이 표를 읽습니다: “{cells}”.</translation>
     </message>
     <message>
@@ -414,7 +414,7 @@
       <translation>데이터가 {name} 스키마와 맞지 않습니다.</translation>
     </message>
     <message>
-      <source>The record cannot be built from the schema's defaults because it is too large or a union type is ambiguous. Specify more fields explicitly.</source>
+      <source>Cannot fill in the missing fields from the schema's defaults: either the record would be too large or a union type is ambiguous. Specify more fields explicitly.</source>
       <translation>스키마의 기본값 때문에 레코드가 너무 커지거나 유니온이 너무 모호합니다. 더 많은 필드를 명시하세요.</translation>
     </message>
     <message>
@@ -506,7 +506,7 @@
       <translation>이 레코드의 압축 데이터가 손상되었습니다.</translation>
     </message>
     <message>
-      <source>The compressed data in this record is not shown because it exceeds {megabytes} MB.</source>
+      <source>The data in this record is not shown because it exceeds {megabytes} MB when decompressed.</source>
       <translation>이 레코드의 압축 데이터는 {megabytes} MB를 넘어 표시하지 않습니다.</translation>
     </message>
   </context>
@@ -670,7 +670,7 @@
       <translation>Protobuf 컴파일러가 이 스키마를 처리하지 못했습니다. 대신 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
     </message>
     <message>
-      <source>Compiling the schema timed out after {seconds} s. Select it again to retry, or use a descriptor set generated by protoc.</source>
+      <source>Schema compilation timed out after {seconds} s. Select the schema again to retry, or use a descriptor set generated by protoc.</source>
       <translation>스키마가 {seconds}초 안에 컴파일되지 않았습니다. 다시 선택하거나 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
     </message>
     <message>
@@ -720,7 +720,7 @@
       <translation>{field} 필드는 올바른 {type} 값이 아니어서 저장된 그대로 표시합니다.</translation>
     </message>
     <message>
-      <source>{field} contains a {type}, which the schema does not define. It is shown as bytes.</source>
+      <source>{field} is shown as bytes because it contains a message of type {type}, which the schema does not define.</source>
       <translation>{field} 필드에 스키마에 없는 {type} 타입이 들어 있어 바이트로 표시합니다.</translation>
     </message>
     <message>
@@ -810,7 +810,7 @@
   <context>
     <name>kafkalab/records/formats/recognising.py</name>
     <message>
-      <source>This format is read-only. To write a record, choose a schema file or Hex.</source>
+      <source>This format can only decode records. To write a record, choose a schema file or the Hex format.</source>
       <translation>이 형식은 읽기 전용입니다. 쓰려면 스키마 파일이나 16진수를 선택하세요.</translation>
     </message>
     <message>
@@ -833,7 +833,7 @@
       <translation>{url}의 레지스트리가 {request} 요청에 HTTP {status} 상태를 반환했습니다: {reason}</translation>
     </message>
     <message>
-      <source>Schema lookups were stopped because many of the schema IDs do not exist in the registry. Choose another format for these records.</source>
+      <source>KafkaLab stopped looking up schemas because many of the schema IDs were not found in the registry. Choose another format for these records.</source>
       <translation>레지스트리에 없는 스키마 ID가 너무 많습니다. 이 레코드에는 다른 형식을 선택하세요.</translation>
     </message>
     <message>
@@ -1542,7 +1542,7 @@
       <translation>모든 검색 결과</translation>
     </message>
     <message>
-      <source>All records starting at the selected offset or time</source>
+      <source>All records from the selected offset or time onward</source>
       <translation>지정한 오프셋 또는 시각 이후의 모든 레코드</translation>
     </message>
     <message numerus="yes">
@@ -1597,7 +1597,7 @@
       <translation>미확정</translation>
     </message>
     <message>
-      <source>When this record was read, its transaction (or an earlier one) was still open. Reload to see whether the record was committed.</source>
+      <source>This record's transaction, or an earlier transaction, was still open when the record was read. Reload to see whether it has been committed.</source>
       <translation>읽을 당시 이 트랜잭션이나 앞선 트랜잭션이 진행 중이었습니다. 결과를 보려면 다시 읽으세요.</translation>
     </message>
     <message>
@@ -1637,7 +1637,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} more offsets not read yet</source>
+      <source>{n} offsets left to read</source>
       <translation>
         <numerusform>아직 읽지 않은 오프셋 {n}개</numerusform>
       </translation>

@@ -100,7 +100,7 @@
       <translation>이 속성은 {reader}에서 제한되지만 {writer}에서는 모든 값이 허용됩니다(additionalProperties가 false가 아님).</translation>
     </message>
     <message>
-      <source>The property is required and has no default in {reader}, but is not required in {writer}.</source>
+      <source>The property is optional in {writer}, but in {reader} it is required and has no default.</source>
       <translation>이 속성은 {reader}에서 기본값 없는 필수 속성이지만 {writer}에서는 필수가 아닙니다.</translation>
     </message>
     <message>
@@ -188,7 +188,7 @@
       <translation>이 필드는 {writer}에서 oneof {name}에 속하지만 {reader}에서는 속하지 않습니다.</translation>
     </message>
     <message>
-      <source>The field belongs to the oneof {name} in {reader}, but in {writer} it can be set together with other fields of that oneof.</source>
+      <source>In {reader}, this field is part of the oneof {name}, whose fields are mutually exclusive. In {writer}, it can be set together with other fields from that oneof.</source>
       <translation>이 필드는 {reader}에서 oneof {name}에 속하지만 {writer}에서는 다른 멤버와 함께 설정할 수 있습니다.</translation>
     </message>
   </context>

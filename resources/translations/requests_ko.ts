@@ -92,7 +92,7 @@
       <translation>노드 간 요청 캡처</translation>
     </message>
     <message>
-      <source>Starts capturing replication, quorum, heartbeat and transaction marker requests</source>
+      <source>Starts capturing the requests that nodes use for replication, the quorum, heartbeats and transaction markers</source>
       <translation>지금부터 복제, 쿼럼, 하트비트, 트랜잭션 마커를 캡처합니다</translation>
     </message>
     <message>
@@ -124,7 +124,7 @@
       <translation>리밸런스 추적</translation>
     </message>
     <message>
-      <source>Shows the requests that all members sent during the current or most recent rebalance</source>
+      <source>Shows the requests sent by the group's members during the current or most recent rebalance</source>
       <translation>이 리밸런스 또는 직전 리밸런스에서 모든 멤버가 보낸 요청을 표시합니다</translation>
     </message>
     <message>
@@ -136,7 +136,7 @@
       <translation>트랜잭션 추적</translation>
     </message>
     <message>
-      <source>Shows all requests in the transaction until it commits or aborts</source>
+      <source>Shows all requests in the transaction, up to its commit or abort</source>
       <translation>커밋 또는 중단까지의 요청</translation>
     </message>
     <message>
@@ -276,14 +276,14 @@
       <translation>응답</translation>
     </message>
     <message>
-      <source>Time spent in the broker, including waiting for replicas, records or other members</source>
+      <source>Time the broker took to handle the request, including time spent waiting for replicas, records or other group members</source>
       <translation>복제본, 레코드, 다른 멤버를 기다린 시간을 포함한 브로커 내 처리 시간</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/requests/size_dialog.py</name>
     <message>
-      <source>When the capture buffer is full, the busiest client's oldest requests are evicted. Enter 0 to turn capture off and clear the buffer.</source>
+      <source>When the capture buffer is full, the oldest requests from the busiest client are evicted. Enter 0 to turn capture off and clear the buffer.</source>
       <translation>캡처가 가득 차면 가장 바쁜 클라이언트의 오래된 요청부터 버립니다. 0은 캡처를 끄고 모두 지웁니다.</translation>
     </message>
     <message>

@@ -97,11 +97,11 @@
       <translation>켜기</translation>
     </message>
     <message>
-      <source>Copied a {language} test for rule {rule}. Paste it into a file and add your client code to its first function.</source>
+      <source>Copied a {language} test for rule {rule}. Paste the test into a file, then add your client code to the first function.</source>
       <translation>규칙 {rule}의 {language} 테스트를 복사했습니다. 파일에 붙여 넣고 첫 번째 함수에 클라이언트 코드를 추가하세요.</translation>
     </message>
     <message>
-      <source>No rules. Use rules to fail, drop, delay or hold individual requests. Right-click a request, or add a rule here.</source>
+      <source>No rules yet. Rules can fail, drop, delay or hold individual requests. Add a rule here, or right-click a request to create one.</source>
       <translation>규칙이 없습니다. 규칙은 개별 요청을 실패시키거나 버리거나 지연하거나 보류합니다. 요청을 오른쪽 클릭하거나 여기서 추가하세요.</translation>
     </message>
     <message numerus="yes">
@@ -257,7 +257,7 @@
       <translation>{count}개 켜짐</translation>
     </message>
     <message>
-      <source>if several rules match a request, only the first to trigger takes effect</source>
+      <source>if several rules match a request, only the first rule that triggers is applied</source>
       <translation>먼저 적용되는 규칙이 우선</translation>
     </message>
     <message>
@@ -336,7 +336,7 @@
       <translation>클라이언트 시간 초과</translation>
     </message>
     <message>
-      <source>Estimated from the client library's default timeout, because most requests do not include the client's timeout.</source>
+      <source>Most requests do not include the client's timeout, so this value is estimated from the client library's default.</source>
       <translation>추정치입니다. 대부분의 클라이언트는 제한 시간을 보내지 않으므로 라이브러리의 기본값을 가정합니다.</translation>
     </message>
     <message>
@@ -376,7 +376,7 @@
       <translation>필드 더 보기({count}개 남음)</translation>
     </message>
     <message numerus="yes">
-      <source>Release with {n} changes</source>
+      <source>Apply {n} changes and release</source>
       <translation>
         <numerusform>{n}개 변경하여 해제</numerusform>
       </translation>
@@ -386,7 +386,7 @@
       <translation>보류된 요청</translation>
     </message>
     <message>
-      <source>No requests are being held. To hold one, right-click a request and choose “Hold the next similar request”.</source>
+      <source>No requests are being held. To hold one, right-click a captured request and choose “Hold the next similar request”.</source>
       <translation>보류된 요청이 없습니다. 요청을 오른쪽 클릭해 같은 종류의 다음 요청을 보류하세요. 그 요청은 해제할 때까지 여기서 대기합니다.</translation>
     </message>
     <message>

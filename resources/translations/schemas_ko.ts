@@ -11,7 +11,7 @@
   <context>
     <name>kafkalab/ui/features/schemas/draft_dialog.py</name>
     <message>
-      <source>Edit or paste a schema to check its compatibility. The check uses the schema type and references of the latest version. The schema is not registered.</source>
+      <source>Edit or paste a schema to check its compatibility without registering it. The schema type and references are taken from the subject's latest version.</source>
       <translation>스키마를 편집하거나 붙여 넣으세요. 최신 버전의 유형과 참조로 검사하며, 등록하지는 않습니다.</translation>
     </message>
     <message>

@@ -113,7 +113,7 @@
   <context>
     <name>kafkalab/ui/features/settings/questions.py</name>
     <message>
-      <source>This may delete records. Could not read the current configs: {reason}</source>
+      <source>This change may delete records. KafkaLab cannot check because it could not read the current configs: {reason}</source>
       <translation>레코드가 삭제될 수 있습니다. 현재 설정을 알 수 없습니다: {reason}</translation>
     </message>
     <message>
@@ -167,11 +167,11 @@
       <translation>주소 범위에 대한 ACL</translation>
     </message>
     <message>
-      <source>unregistration of removed controllers</source>
+      <source>support for unregistering removed controllers</source>
       <translation>제거된 컨트롤러의 등록 해제</translation>
     </message>
     <message>
-      <source>safe leader election from outside the ISR</source>
+      <source>safe election of leaders that are not in the ISR</source>
       <translation>ISR 밖에서의 안전한 리더 선출</translation>
     </message>
     <message>

@@ -107,7 +107,7 @@
       <translation>브로커 1이 중지됩니다. 브로커 2와 3은 계속 동작합니다</translation>
     </message>
     <message>
-      <source>broker 2 stops and becomes an eligible leader replica (ELR); the ISR is now below min.insync.replicas, but broker 3 still accepts a record with acks=1</source>
+      <source>broker 2 stops and becomes an eligible leader replica (ELR); the ISR is now smaller than min.insync.replicas, but broker 3 still accepts an acks=1 write</source>
       <translation>브로커 2가 중지되어 ELR에 들어갑니다. min.insync.replicas 미만으로 혼자 남은 브로커 3이 acks=1로 레코드 1개를 받습니다</translation>
     </message>
     <message>
@@ -135,7 +135,7 @@
       <translation>브로커 1만 동기화된 상태이고, 파티션마다 레코드 5개를 더 확인 응답했습니다</translation>
     </message>
     <message>
-      <source>after broker 1 is killed, {safe} has no leader, while broker {new} takes over {unsafe} in an unclean election</source>
+      <source>after broker 1 is killed, {safe} has no leader, but an unclean election makes broker {new} the leader of {unsafe}</source>
       <translation>브로커 1이 강제 종료됩니다. {safe}에는 리더가 없고, {unsafe}에서는 언클린 선출로 브로커 {new}이(가) 리더가 됩니다</translation>
     </message>
     <message>
@@ -147,7 +147,7 @@
       <translation>브로커 1과 2가 서로 차단됩니다. 브로커 1만 동기화된 상태이고, 멱등 프로듀서의 레코드 3개를 더 가지고 있습니다</translation>
     </message>
     <message>
-      <source>broker 1 is killed and broker 2 wins an unclean election, so a consumer at offset 6 receives OFFSET_OUT_OF_RANGE (1) or detects that the log was truncated to offset 3</source>
+      <source>broker 1 is killed and broker 2 wins an unclean election; a consumer at offset 6 then either receives OFFSET_OUT_OF_RANGE (1) or detects that the log was truncated to offset 3</source>
       <translation>브로커 1이 강제 종료되고 브로커 2가 언클린 선출로 리더가 됩니다. 오프셋 6의 컨슈머는 OFFSET_OUT_OF_RANGE (1) 또는 자기 에포크의 끝인 3을 받습니다</translation>
     </message>
     <message>
@@ -155,15 +155,15 @@
       <translation>브로커 2에는 앞선 시퀀스가 없으므로 프로듀서의 다음 시퀀스는 거부됩니다(45). 시퀀스 3은 오프셋 3에 받아들여집니다</translation>
     </message>
     <message>
-      <source>broker 1 truncates its log and producer state, so it expects sequence number 5 next and still detects duplicates and gaps</source>
+      <source>broker 1 truncates its log and rolls back its producer state; it now expects sequence number 5 and still detects duplicates and gaps</source>
       <translation>브로커 1이 로그와 함께 프로듀서 상태도 잘라냈습니다. 시퀀스 3과 4는 중복이고, 6은 거부되며, 5는 받아들여집니다</translation>
     </message>
     <message>
-      <source>after broker 1 stops, broker 2 returns the original offsets for duplicate batches and rejects a sequence gap with OUT_OF_ORDER_SEQUENCE_NUMBER (45)</source>
+      <source>after broker 1 stops, broker 2 recognizes duplicate batches and returns their original offsets; it rejects a batch that skips sequence numbers with OUT_OF_ORDER_SEQUENCE_NUMBER (45)</source>
       <translation>브로커 1이 중지됩니다. 브로커 2는 중복에는 원래 오프셋으로, 빈틈에는 OUT_OF_ORDER_SEQUENCE_NUMBER (45)로 응답합니다</translation>
     </message>
     <message>
-      <source>broker 1 restarts without its producer snapshots, takes over when broker 2 is killed, and returns the same responses</source>
+      <source>broker 1 restarts without its producer snapshots and takes over when broker 2 is killed; it gives the producer the same responses as before</source>
       <translation>브로커 1이 프로듀서 스냅샷 없이 돌아오고 브로커 2가 강제 종료됩니다. 리더가 된 브로커 1도 같은 응답을 합니다</translation>
     </message>
     <message>
@@ -188,7 +188,7 @@
       <translation>마지막으로 남은 복제본이 정전으로 레코드를 잃음</translation>
     </message>
     <message>
-      <source>An eligible leader replica is elected instead of the replica that lost records. No acknowledged record is lost.</source>
+      <source>The replica that lost records is not elected. An eligible leader replica (ELR) takes over instead, so no acknowledged records are lost.</source>
       <translation>ELR의 복제본이 리더가 되고, 레코드를 잃은 복제본은 리더가 되지 않으며, 확인 응답된 레코드는 유실되지 않습니다.</translation>
     </message>
     <message>
@@ -208,11 +208,11 @@
       <translation>어긋난 레코드는 모든 곳에서 잘리고, 컨슈머에게 알려지며, 모든 복제본의 프로듀서 상태가 같아집니다.</translation>
     </message>
     <message>
-      <source>An idempotent producer retries after a failover, a restart and the loss of producer snapshots</source>
+      <source>An idempotent producer retries after a failover, after a restart, and after producer snapshots are lost</source>
       <translation>장애 조치, 재시작, 프로듀서 스냅샷 유실 후에 멱등 프로듀서가 재시도함</translation>
     </message>
     <message>
-      <source>Retried batches return their original offsets, a sequence gap fails with OUT_OF_ORDER_SEQUENCE_NUMBER (45), and no record is duplicated.</source>
+      <source>The broker responds to retried batches with their original offsets, so no record is duplicated. A batch that skips sequence numbers fails with OUT_OF_ORDER_SEQUENCE_NUMBER (45).</source>
       <translation>중복에는 원래 오프셋으로, 빈틈에는 OUT_OF_ORDER_SEQUENCE_NUMBER (45)로 응답하며, 어떤 레코드도 중복되지 않습니다.</translation>
     </message>
     <message>
@@ -235,7 +235,7 @@
       <translation>두 번째 멤버가 참여합니다. 첫 번째 멤버가 내놓은 뒤에야 파티션을 받습니다</translation>
     </message>
     <message>
-      <source>the coordinator rejects another member with the instance ID reader-1, and also rejects a heartbeat with a stale epoch</source>
+      <source>the coordinator rejects a second member that uses the instance ID reader-1, and also rejects a heartbeat that has a stale epoch</source>
       <translation>인스턴스 ID가 reader-1인 다른 멤버는 거부되고, 이전 에포크의 하트비트도 거부됩니다</translation>
     </message>
     <message>
@@ -247,7 +247,7 @@
       <translation>첫 번째 멤버가 돌아옵니다. 커밋과 하트비트가 UNKNOWN_MEMBER_ID를 받으므로 다시 참여해야 합니다</translation>
     </message>
     <message>
-      <source>a member joins the consumer group using the classic protocol and is assigned a partition once the second member releases it</source>
+      <source>a member that uses the classic protocol joins the consumer group, and is assigned a partition after the second member releases it</source>
       <translation>classic 프로토콜의 멤버가 consumer 그룹에 참여하고, 두 번째 멤버가 내놓은 파티션을 받습니다</translation>
     </message>
     <message>
@@ -274,7 +274,7 @@
   <context>
     <name>kafkalab/simulator/scenarios/quorum.py</name>
     <message>
-      <source>controllers {old} (active) and {ally} are isolated from the majority, and controller {old} receives a request to create topic {topic}</source>
+      <source>controllers {old} and {ally} are isolated from the majority; controller {old}, which is still active, receives a request to create topic {topic}</source>
       <translation>활성 컨트롤러 {old}과(와) 컨트롤러 {ally}은(는) 서로하고만 통신할 수 있습니다. {old}이(가) {topic} 토픽의 생성 요청을 받습니다</translation>
     </message>
     <message>
@@ -282,7 +282,7 @@
       <translation>컨트롤러 {new}이(가) 활성이 되어 {topic} 토픽을 생성합니다</translation>
     </message>
     <message>
-      <source>controller {old} reconnects, and topic {topic} was never created (CreateTopics result: {answer})</source>
+      <source>controller {old} reconnects; topic {topic} does not exist (CreateTopics result: {answer})</source>
       <translation>컨트롤러 {old}이(가) 돌아옵니다. {topic} 토픽은 존재하지 않습니다. 그 요청이 받은 응답: {answer}</translation>
     </message>
     <message>
@@ -294,7 +294,7 @@
       <translation>모든 컨트롤러가 돌아오고 {active}이(가) 활성이 됩니다. 모든 토픽이 남아 있습니다</translation>
     </message>
     <message>
-      <source>controller {behind} is killed at log end offset {end}, and then {count} topics are created</source>
+      <source>controller {behind} is killed when its log end offset is {end}, and then {count} topics are created</source>
       <translation>로그가 오프셋 {end}까지인 컨트롤러 {behind}이(가) 강제 종료됩니다. 토픽 {count}개가 생성됩니다</translation>
     </message>
     <message>
@@ -306,7 +306,7 @@
       <translation>{behind}이(가) 스냅샷을 페치했습니다. {first}과(와) {second}이(가) 강제 종료되고, {behind}이(가) 새 토픽에 필요한 과반수를 채웁니다</translation>
     </message>
     <message>
-      <source>controller {active} is also killed, and controller {new} takes over with all {count} topics</source>
+      <source>controller {active} is also killed and controller {new} takes over; all {count} topics still exist</source>
       <translation>컨트롤러 {active}도 강제 종료됩니다. {new}이(가) 활성이 되고, 토픽 {count}개를 모두 가지고 있습니다</translation>
     </message>
     <message>
@@ -345,7 +345,7 @@
       <translation>브로커 2의 전원이 꺼지지만 레코드는 모두 디스크에 기록되어 있었습니다. 브로커 1만 동기화된 상태입니다</translation>
     </message>
     <message>
-      <source>broker 1 loses all its records in a power failure because none had been flushed</source>
+      <source>broker 1 loses power before it has flushed any records, so all of its records are lost</source>
       <translation>브로커 1의 전원이 꺼집니다. 플러시된 레코드가 없어서 모두 사라집니다</translation>
     </message>
     <message>
@@ -381,7 +381,7 @@
       <translation>에포크 {before}에서 오프셋 5까지 읽은 컨슈머는 이 에포크가 3에서 끝났다는 것을 알게 됩니다</translation>
     </message>
     <message>
-      <source>with no new writes, leadership moves to broker 2 while broker 1 restarts, then returns to broker 1 in epoch {epoch}</source>
+      <source>broker 2 takes over while broker 1 restarts, then broker 1 becomes the leader again in epoch {epoch}; no records are written during this time</source>
       <translation>브로커 1이 중지되어 2가 리더가 되었다가, 1이 돌아와 에포크 {epoch}에서 다시 리더가 됩니다. 그동안 쓰기는 없습니다</translation>
     </message>
     <message>
@@ -389,7 +389,7 @@
       <translation>브로커 1이 한 번 더 중지됩니다. 브로커 {leader}이(가) 에포크 {last}의 리더가 됩니다</translation>
     </message>
     <message>
-      <source>looking up an empty leader epoch returns epoch {first} and end offset 2, even after broker {leader} appends new records</source>
+      <source>end offset lookups for leader epochs that contain no records return epoch {first} and offset 2, even after broker {leader} appends new records</source>
       <translation>그 사이의 에포크를 물으면, 브로커 {leader}이(가) 쓰기 전에도 후에도 에포크 {first}이(가) 2에서 끝났다고 응답합니다</translation>
     </message>
     <message>
@@ -465,7 +465,7 @@
       <translation>지난 리더 에포크와 미래의 리더 에포크를 담은 요청</translation>
     </message>
     <message>
-      <source>Requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75), and consumers can look up the offset where their leader epoch ended.</source>
+      <source>The requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75). Consumers can look up the end offset of their last known leader epoch.</source>
       <translation>어디서나 FENCED_LEADER_EPOCH (74)와 UNKNOWN_LEADER_EPOCH (75)가 반환되고, 컨슈머는 자기 에포크가 끝난 위치를 알게 됩니다.</translation>
     </message>
     <message>
@@ -473,7 +473,7 @@
       <translation>쓰기 없이 이어지는 여러 번의 선출</translation>
     </message>
     <message>
-      <source>Leader epochs without records do not block followers, and all replicas end up with identical logs.</source>
+      <source>Followers keep replicating even if some leader epochs contain no records. All replicas end up with identical logs.</source>
       <translation>레코드가 없는 에포크는 해가 되지 않습니다. 팔로워는 멈추지 않고, 모든 로그가 같아집니다.</translation>
     </message>
     <message>
@@ -497,11 +497,11 @@
       <translation>ISR이 min.insync.replicas 미만일 때 팔로워가 오래된 하이 워터마크 위치로 돌아옴</translation>
     </message>
     <message>
-      <source>The follower joins the ISR only when it has all of the leader's records, and does not drop out again.</source>
+      <source>The follower joins the ISR only after it has replicated all of the leader's records. It then stays in the ISR.</source>
       <translation>팔로워는 리더의 레코드를 모두 가졌을 때 한 번만 ISR에 들어오고, 다시 빠지지 않습니다.</translation>
     </message>
     <message>
-      <source>A leader tries to add a fenced broker, or a broker with a stale epoch, to the ISR</source>
+      <source>A leader tries to add a broker to the ISR, but the broker is fenced or has a stale epoch</source>
       <translation>리더가 펜싱되었거나 브로커 에포크가 지난 브로커를 ISR에 제안함</translation>
     </message>
     <message>
@@ -523,7 +523,7 @@
       <translation>에포크 {epoch}의 프로듀서가 트랜잭션 안에서 레코드를 쓴 뒤 아무것도 보내지 않습니다</translation>
     </message>
     <message>
-      <source>a second producer starts with the same transactional.id and is assigned epoch {epoch}, which aborts the open transaction</source>
+      <source>a second producer starts with the same transactional.id and is assigned epoch {epoch}, so the coordinator aborts the open transaction</source>
       <translation>다른 프로듀서가 같은 transactional.id로 시작해 에포크 {epoch}을(를) 받습니다. 열려 있던 트랜잭션은 중단됩니다</translation>
     </message>
     <message>
@@ -623,7 +623,7 @@
       <translation>커밋을 결정한 트랜잭션 코디네이터가 강제 종료됨</translation>
     </message>
     <message>
-      <source>The next coordinator completes the commit, with one marker in each partition.</source>
+      <source>The new coordinator completes the commit, and each partition ends up with one commit marker.</source>
       <translation>다음 코디네이터가 커밋을 완료하고, 파티션마다 마커가 하나씩 기록됩니다.</translation>
     </message>
   </context>

@@ -118,7 +118,7 @@
       <translation>classic 프로토콜에서는 프로세서를 알 수 없습니다. group.protocol=streams를 쓰면 Kafka 4.4 이상의 클라이언트가 프로세서를 전송합니다.</translation>
     </message>
     <message>
-      <source>The topology has more than {count} processors, so they are not drawn.</source>
+      <source>The topology has too many processors to display (more than {count}).</source>
       <translation>토폴로지의 프로세서가 {count}개를 넘어 그리지 않습니다.</translation>
     </message>
     <message>

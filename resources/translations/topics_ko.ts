@@ -51,7 +51,7 @@
       <translation>활성 세그먼트는 정리되지 않습니다. {size}에 이르면 교체됩니다(segment.bytes).</translation>
     </message>
     <message>
-      <source>The active segment is never cleaned. It will roll when it reaches {size}, or on the first write after another {span}.</source>
+      <source>The active segment is never cleaned. It will roll when it reaches {size}, or on the first write after it reaches its maximum age in {span}.</source>
       <translation>활성 세그먼트는 정리되지 않습니다. {span} 뒤 첫 레코드가 도착하거나 {size}에 이르면 교체됩니다.</translation>
     </message>
     <message>
@@ -63,11 +63,11 @@
       <translation>툼스톤과 마커는 {span} 더 유지됩니다(delete.retention.ms).</translation>
     </message>
     <message>
-      <source>Retention deletes whole segments, oldest first. The broker checks every {span}.</source>
+      <source>Retention deletes whole segments, oldest first. The broker checks for expired segments every {span}.</source>
       <translation>보존 정책은 가장 오래된 것부터 세그먼트 단위로 삭제합니다. 브로커는 {span}마다 확인합니다.</translation>
     </message>
     <message>
-      <source>The oldest segment has expired ({setting}). The broker checks every {span} (log.retention.check.interval.ms).</source>
+      <source>The oldest segment has expired ({setting}). The broker checks for expired segments every {span} (log.retention.check.interval.ms).</source>
       <translation>가장 오래된 세그먼트가 만료되었습니다({setting}). 브로커는 {span}마다 확인합니다(log.retention.check.interval.ms).</translation>
     </message>
     <message>
@@ -190,7 +190,7 @@
       <translation>토픽의 선호 리더 선출</translation>
     </message>
     <message>
-      <source>Moves leadership to the first replica of each partition in the topic.</source>
+      <source>Makes the first replica the leader for each partition in the topic.</source>
       <translation>토픽의 각 파티션에서 첫 복제본을 리더로 만듭니다.</translation>
     </message>
     <message>
@@ -222,7 +222,7 @@
       <translation>먼저 토픽을 선택하세요.</translation>
     </message>
     <message>
-      <source>Not available for internal topics, because coordinators depend on their partitions and records.</source>
+      <source>Not available for internal topics. Coordinators depend on the partitions and records in these topics.</source>
       <translation>코디네이터가 파티션과 레코드에 의존하므로 내부 토픽에는 사용할 수 없습니다.</translation>
     </message>
     <message>
@@ -334,7 +334,7 @@
       <translation>{partition}의 선호 리더 선출</translation>
     </message>
     <message>
-      <source>Elect any leader (unclean)</source>
+      <source>Run an unclean election</source>
       <translation>임의 리더 선출(언클린)</translation>
     </message>
     <message>
@@ -342,7 +342,7 @@
       <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
     </message>
     <message>
-      <source>Elect any leader for {partition} (unclean)</source>
+      <source>Run an unclean election for {partition}</source>
       <translation>{partition}의 임의 리더 선출(언클린)</translation>
     </message>
     <message>
@@ -436,13 +436,13 @@
       <translation>미리 보기</translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions will change; {size} to copy.</source>
+      <source>{n} partitions will be reassigned, and {size} will be copied.</source>
       <translation>
         <numerusform>파티션 {n}개가 바뀌며, 복사할 양은 {size}입니다.</numerusform>
       </translation>
     </message>
     <message>
-      <source>Producers are writing at {rate}, so the reassignment will never finish with this throttle.</source>
+      <source>The reassignment will never finish with this throttle because it cannot catch up with producers, which are writing at {rate}.</source>
       <translation>프로듀서의 쓰기 속도가 {rate}이므로 이 제한으로는 재할당이 끝나지 않습니다.</translation>
     </message>
     <message>
@@ -450,7 +450,7 @@
       <translation>약 {span} 걸립니다.</translation>
     </message>
     <message>
-      <source>This leaves fewer replicas than min.insync.replicas.</source>
+      <source>After this change, the number of replicas will be below min.insync.replicas.</source>
       <translation>남는 복제본이 min.insync.replicas보다 적습니다.</translation>
     </message>
     <message>
@@ -478,7 +478,7 @@
       <translation>복제본이 고르게 분산되어 있어 이동할 필요가 없습니다.</translation>
     </message>
     <message>
-      <source>The rate applies per broker to all reassignments in progress. Leave the field empty to remove all replication throttles.</source>
+      <source>This per-broker rate limit applies to all reassignments in progress. Leave the field empty to remove all replication throttles.</source>
       <translation>속도는 브로커별로, 진행 중인 모든 재할당에 적용됩니다. 비워 두면 모든 복제 속도 제한을 해제합니다.</translation>
     </message>
     <message>
@@ -602,7 +602,7 @@
       <translation>{topic} 레코드 삭제</translation>
     </message>
     <message>
-      <source>This cannot be undone. Configs and committed offsets are kept, and new records continue from the current offset.</source>
+      <source>This cannot be undone. Configs and committed offsets are kept. Offsets for new records continue from the current end offset.</source>
       <translation>실행 취소할 수 없습니다. 설정과 커밋된 오프셋은 유지되며 오프셋 번호는 이어집니다.</translation>
     </message>
     <message>
@@ -827,7 +827,7 @@
       <translation>삭제 시점</translation>
     </message>
     <message>
-      <source>When the segment will be deleted and which config applies, or why the segment is retained</source>
+      <source>When the segment will be deleted, and the config that determines this. If it will not be deleted, the reason is shown.</source>
       <translation>세그먼트가 언제 어떤 설정으로 삭제되는지, 또는 보존되는 이유</translation>
     </message>
     <message>
@@ -947,7 +947,7 @@
       <translation>설정(&amp;C)</translation>
     </message>
     <message>
-      <source>Replica failures tolerated without data loss: {survives}.</source>
+      <source>Number of replicas that can fail without data loss: {survives}.</source>
       <translation>데이터 유실 없이 견딜 수 있는 복제본 장애 수: {survives}.</translation>
     </message>
     <message>

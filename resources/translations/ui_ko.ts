@@ -125,7 +125,7 @@
   <context>
     <name>kafkalab/ui/bridge/undo.py</name>
     <message>
-      <source>Redone: {change}</source>
+      <source>Reapplied: {change}</source>
       <translation>다시 실행함: {change}</translation>
     </message>
     <message>
@@ -442,7 +442,7 @@
       <translation>ISR 참여</translation>
     </message>
     <message>
-      <source>the broker is isolated and has not detected that it lost leadership, so clients with stale metadata can still use it as the leader</source>
+      <source>this broker is isolated and has not detected that it is no longer the leader, so clients with stale metadata may still send requests to it</source>
       <translation>격리되어 리더 자격을 잃은 것을 모릅니다. 이전 메타데이터를 가진 클라이언트는 여전히 여기에서 읽고 씁니다</translation>
     </message>
     <message>
@@ -1485,7 +1485,7 @@
       <translation>브로커가 이 컴퓨터의 연결만 받습니다.</translation>
     </message>
     <message>
-      <source>Remote clients can reach the brokers, but the brokers advertise {host}.</source>
+      <source>The brokers accept remote connections, but they advertise {host} to clients.</source>
       <translation>브로커에는 닿지만 브로커가 알리는 주소({host})로는 연결할 수 없습니다.</translation>
     </message>
     <message>
@@ -1642,7 +1642,7 @@
       <translation>세션 없음</translation>
     </message>
     <message>
-      <source>session on hold</source>
+      <source>session timer paused</source>
       <translation>세션 보류 중</translation>
     </message>
     <message>
@@ -2040,7 +2040,7 @@
       <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
     </message>
     <message>
-      <source>Records beyond the new limit are deleted at the next retention check.</source>
+      <source>Records that exceed the new retention limit are deleted at the next retention check.</source>
       <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
     </message>
     <message numerus="yes">
@@ -2056,7 +2056,7 @@
       </translation>
     </message>
     <message>
-      <source>Not yet read by {groups}.</source>
+      <source>Some of these records have not been read by {groups} yet.</source>
       <translation>{groups} 그룹이 아직 읽지 않았습니다.</translation>
     </message>
   </context>
@@ -2214,11 +2214,11 @@
       </translation>
     </message>
     <message>
-      <source>{count} of {total} ZooKeeper servers still form a quorum.</source>
+      <source>ZooKeeper still has a quorum ({count} of {total} servers).</source>
       <translation>주키퍼 서버 {total}개 중 {count}개가 여전히 쿼럼을 이룹니다.</translation>
     </message>
     <message>
-      <source>ZooKeeper needs {needed} of its {total} servers.</source>
+      <source>ZooKeeper needs {needed} of its {total} servers to form a quorum.</source>
       <translation>주키퍼는 서버 {total}개 중 {needed}개가 필요합니다.</translation>
     </message>
     <message>
@@ -2266,7 +2266,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions have no leader, so writes to them are blocked. Other acks=all writes are blocked until the ISR shrinks.</source>
+      <source>{n} partitions have no leader, so writes to them are blocked. On some other partitions, acks=all writes are blocked until the ISR shrinks.</source>
       <translation>
         <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다. 다른 파티션의 acks=all 쓰기도 ISR이 줄어들 때까지 대기합니다.</numerusform>
       </translation>
@@ -2382,7 +2382,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>acks=all writes are blocked on {n} partitions: unresponsive replicas stay in the ISR until there is an active controller.</source>
+      <source>acks=all writes are blocked on {n} partitions because unresponsive replicas cannot be removed from the ISR without an active controller.</source>
       <translation>
         <numerusform>파티션 {n}개의 acks=all 쓰기가 대기합니다. 응답 없는 복제본은 활성 컨트롤러가 생길 때까지 ISR에 남습니다.</numerusform>
       </translation>
@@ -2523,7 +2523,7 @@
       <translation>가능, {frozen} 이후 읽기 불가</translation>
     </message>
     <message>
-      <source>no: {in_sync} in sync &lt; {needed}</source>
+      <source>no: {in_sync} in sync, {needed} required</source>
       <translation>불가: 동기화 {in_sync} &lt; {needed}</translation>
     </message>
     <message numerus="yes">
@@ -2607,7 +2607,7 @@
       <translation>브로커 {id}이(가) 응답하지 않습니다. 컨트롤러가 펜싱하고 새 리더를 선출할 때까지 클라이언트는 재시도합니다.</translation>
     </message>
     <message>
-      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, which is in the ISR, is back online.</source>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and keep retrying until an in-sync replica ({broker}) is back online.</source>
       <translation>ISR의 {broker}이(가) 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
     </message>
     <message>
@@ -2751,7 +2751,7 @@
       <translation>{size}까지 보존(retention.bytes)</translation>
     </message>
     <message>
-      <source>kept for {span} (retention.ms) and up to {size} (retention.bytes)</source>
+      <source>kept for {span} (retention.ms), with a size limit of {size} (retention.bytes)</source>
       <translation>{span} 동안(retention.ms), {size}까지(retention.bytes) 보존</translation>
     </message>
     <message>
@@ -2812,7 +2812,7 @@
       <translation>중복</translation>
     </message>
     <message>
-      <source>Written again when the producer retried after a lost response or an error.</source>
+      <source>The producer retried after an error or a lost response, so the records were written again.</source>
       <translation>응답 유실이나 오류 뒤에 다시 추가되었습니다.</translation>
     </message>
     <message>
@@ -2845,7 +2845,7 @@
       <translation>건너뜀</translation>
     </message>
     <message>
-      <source>These records were deleted before a group could read them, or the group skipped them.</source>
+      <source>A group either skipped these records or did not read them before they were deleted.</source>
       <translation>그룹에 전달된 적이 없습니다. 먼저 삭제되었거나 건너뛰었습니다.</translation>
     </message>
     <message>
@@ -2862,7 +2862,7 @@
       <translation>보관됨</translation>
     </message>
     <message>
-      <source>Rejected, or archived after reaching the delivery limit. These records are not redelivered.</source>
+      <source>These records were rejected by a consumer or reached the delivery limit. They will not be redelivered.</source>
       <translation>거부되었거나 전달 횟수 한도에 도달해 보관 처리되었습니다. 다시 전달되지 않습니다.</translation>
     </message>
     <message>
@@ -2886,7 +2886,7 @@
       <translation>이벤트가 너무 많아 원장이 모두 자세히 추적하지 못했습니다.</translation>
     </message>
     <message>
-      <source>Consumers in different groups share a client ID, and Fetch requests do not identify the group.</source>
+      <source>Consumers in different groups use the same client ID. Fetch requests do not name the group, so the ledger cannot tell these consumers apart.</source>
       <translation>여러 그룹의 컨슈머가 같은 클라이언트 ID를 쓰며, 페치에는 그룹 이름이 없습니다.</translation>
     </message>
     <message>
@@ -3269,7 +3269,7 @@
       <translation>리더 후보 {brokers}</translation>
     </message>
     <message>
-      <source>last leader {ids}</source>
+      <source>last known leader: {ids}</source>
       <translation>마지막 리더 {ids}</translation>
     </message>
     <message>
@@ -3300,7 +3300,7 @@
   <context>
     <name>kafkalab/ui/model/state/client_access.py</name>
     <message numerus="yes">
-      <source>{n} times, for a total of {total} (latest quota: {quota})</source>
+      <source>{n} times, for a total of {total} (last quota exceeded: {quota})</source>
       <translation>
         <numerusform>{n}회, 총 {total}, 마지막 원인 {quota}</numerusform>
       </translation>
@@ -3437,7 +3437,7 @@
   <context>
     <name>kafkalab/ui/model/timeline/faults.py</name>
     <message>
-      <source>{source} {sign} {target} cut</source>
+      <source>link {source} {sign} {target} cut</source>
       <translation>{source} {sign} {target} 차단됨</translation>
     </message>
     <message>
@@ -3457,7 +3457,7 @@
       <translation>{node}이(가) {others}과(와) 다시 연결됨</translation>
     </message>
     <message>
-      <source>{node} healed</source>
+      <source>links to {node} healed</source>
       <translation>{node} 복구됨</translation>
     </message>
     <message>
@@ -3500,7 +3500,7 @@
       </translation>
     </message>
     <message>
-      <source>{name} is a read-only coordinator for {count} partitions of {topic}</source>
+      <source>coordinator {name} cannot write to {count} partitions of {topic}</source>
       <translation>{name}이(가) {topic} 파티션 {count}개의 코디네이터로서 읽기 요청에만 응답함</translation>
     </message>
   </context>
@@ -3751,7 +3751,7 @@
       <translation>명령 팔레트</translation>
     </message>
     <message>
-      <source>Run a command, go to a broker, topic, group or client, or look up a term</source>
+      <source>Run a command, look up a term, or go to a broker, topic, group or client</source>
       <translation>명령 실행, 브로커·토픽·그룹·클라이언트로 이동, 용어 찾기</translation>
     </message>
     <message>
@@ -3894,7 +3894,7 @@
       <translation>메모리(MB)</translation>
     </message>
     <message>
-      <source>The app records continuously and discards the oldest data when either limit is reached. Captured requests have a separate limit.</source>
+      <source>Cluster activity is recorded continuously. When either limit is reached, the oldest data is discarded. Captured requests have a separate limit.</source>
       <translation>앱은 계속 녹화하며, 어느 한도에든 이르면 가장 오래된 데이터부터 지웁니다. 캡처된 요청에는 별도의 한도가 있습니다.</translation>
     </message>
     <message>
@@ -4137,7 +4137,7 @@
       <translation>레이아웃: 디버그</translation>
     </message>
     <message>
-      <source>Gives the timeline more room</source>
+      <source>Enlarges the timeline</source>
       <translation>타임라인을 넓힙니다</translation>
     </message>
     <message>
@@ -4653,7 +4653,7 @@
       <translation>클라이언트 연결</translation>
     </message>
     <message>
-      <source>Addresses for clients on this machine, in containers and elsewhere</source>
+      <source>Shows the addresses that clients can use to connect from this machine, a container or another machine</source>
       <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
     </message>
     <message>
@@ -5232,7 +5232,7 @@ Choose another directory, or free some disk space.</source>
       <translation>창을 닫을 때까지만 보관</translation>
     </message>
     <message>
-      <source>Its latest version is used to write records</source>
+      <source>Records are written with this subject's latest schema</source>
       <translation>쓰기용, 최신 버전 사용</translation>
     </message>
     <message>

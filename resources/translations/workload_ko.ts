@@ -96,7 +96,7 @@
       <translation>클라이언트 제거</translation>
     </message>
     <message>
-      <source>A running client is shut down gracefully first.</source>
+      <source>If the client is running, it is shut down gracefully before it is removed.</source>
       <translation>실행 중인 클라이언트는 먼저 정상 종료됩니다.</translation>
     </message>
     <message>
@@ -247,7 +247,7 @@
       <translation>키의 해시입니다. murmur2는 Java, consistent(CRC32)는 librdkafka, fnv1a는 Sarama와 같습니다. random은 키를 무시합니다.</translation>
     </message>
     <message>
-      <source>How long the producer keeps sending records without a key to the same partition (0 = a random partition for each record).</source>
+      <source>How long the producer sticks to one partition for records that have no key (0 = pick a random partition for each record).</source>
       <translation>키 없는 레코드를 한 파티션으로 계속 보내는 시간입니다. 0이면 매번 무작위로 고릅니다.</translation>
     </message>
     <message>
@@ -367,7 +367,7 @@
       <translation>이 시간 동안 poll을 호출하지 않은 멤버는 그룹에서 나갑니다.</translation>
     </message>
     <message>
-      <source>Optional. Processing fails for records whose key or value contains this text.</source>
+      <source>Optional. Simulates a processing failure for each record whose key or value contains this text.</source>
       <translation>키나 값에 이 텍스트가 들어 있는 레코드는 처리에 실패합니다. 비워 둘 수 있습니다.</translation>
     </message>
     <message>
@@ -375,7 +375,7 @@
       <translation>실패 조건</translation>
     </message>
     <message>
-      <source>Released records are redelivered up to the group's delivery limit. Rejected records are not redelivered.</source>
+      <source>A released record is redelivered until it reaches the group's delivery count limit. A rejected record is not redelivered.</source>
       <translation>반납된 레코드는 그룹의 한도까지 다시 전달됩니다. 거부된 레코드는 다시 전달되지 않습니다.</translation>
     </message>
     <message>
@@ -419,7 +419,7 @@
       <translation>오프셋을 자동으로 커밋하는 주기입니다. 강제 종료되면 마지막 커밋 이후의 레코드를 다시 읽습니다.</translation>
     </message>
     <message>
-      <source>Commit after this many records (0 = after each poll), and when partitions are revoked.</source>
+      <source>The number of records between commits (0 = commit after each poll). The consumer also commits when its partitions are revoked.</source>
       <translation>이 개수만큼 처리했을 때와 파티션을 반납할 때 커밋합니다. 0이면 poll마다 커밋합니다.</translation>
     </message>
     <message>

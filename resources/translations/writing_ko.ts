@@ -503,7 +503,7 @@
       </translation>
     </message>
     <message>
-      <source>{count} more may have been stored.</source>
+      <source>Additional records that may have been written: {count}.</source>
       <translation>{count}개가 더 저장되었을 수 있습니다.</translation>
     </message>
     <message>
@@ -546,7 +546,7 @@
       <translation>편집 후 재전송</translation>
     </message>
     <message>
-      <source>This is a copy of the record in {topic}, partition {partition}, at offset {offset}. The original stays in the log.</source>
+      <source>This is a copy of the record at offset {offset} in partition {partition} of {topic}. The original stays in the log.</source>
       <translation>{topic} 토픽, 파티션 {partition}, 오프셋 {offset}의 사본입니다. 원본은 로그에 남습니다.</translation>
     </message>
     <message>

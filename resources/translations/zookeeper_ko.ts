@@ -42,7 +42,7 @@
   <context>
     <name>kafkalab/ui/features/zookeeper/view.py</name>
     <message>
-      <source>Shows znodes whose path or value contains all these words.</source>
+      <source>Shows only znodes whose path or value contains every word you enter.</source>
       <translation>경로나 값에 이 단어가 모두 들어 있는 znode를 표시합니다.</translation>
     </message>
     <message>

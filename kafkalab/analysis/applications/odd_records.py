@@ -26,7 +26,7 @@ NAME_LENGTH_MAX: Final = 60
 _SCHEMA_PREFIX_BYTES: Final = 5
 _JSON_TYPES: Final = {dict: "object", list: "array", str: "string", int: "number", float: "number", bool: "boolean", type(None): "null"}
 _WITHOUT_VALUE: Final = {
-    "null": translatable("The record at offset {offset} has a null value (a tombstone), unlike the others."),
+    "null": translatable("Unlike the other records, the record at offset {offset} has a null value (a tombstone)."),
     "empty": translatable("The record at offset {offset} has an empty value, unlike the others."),
 }
 _NOT_IN_FORMAT: Final = {

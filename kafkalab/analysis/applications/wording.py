@@ -21,11 +21,11 @@ WAIT_MS_MIN: Final = 500
 
 _WAITS: Final[Mapping[Wait, str]] = {
     "join": translatable("{span} joining the group"),
-    "records": translatable("{span} with a fetch pending"),
+    "records": translatable("{span} waiting for fetch responses"),
     "acks": translatable("{span} waiting for acknowledgments"),
     "commit": translatable("{span} committing"),
     "quota": translatable("{span} throttled by a quota"),
-    "rule": translatable("{span} delayed by a rule"),
+    "rule": translatable("{span} of delay added by a rule"),
 }
 _ACKNOWLEDGEMENTS: Final = {
     AcknowledgeType.ACCEPT: translatable("{count} accepted"),

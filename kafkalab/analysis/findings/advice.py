@@ -43,7 +43,7 @@ _WORKAROUNDS: Final = {
     "enable.idempotence": translatable(
         "{library} has no idempotent producer. Make the consumers tolerate duplicates, or use a library that supports idempotence."
     ),
-    "group.instance.id": translatable("Keep one consumer open and subscribe only once. {library} does not support static membership."),
+    "group.instance.id": translatable("{library} does not support static membership, so keep one consumer open and subscribe only once."),
 }
 """Alternative advice for client libraries that have no equivalent of a Java client config."""
 

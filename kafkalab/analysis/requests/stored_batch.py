@@ -90,7 +90,7 @@ class _BatchTreeBuilder:
         indexed = place.base_offset + entry.relative_offset
         skipped = place.position - entry.position
         way = (
-            say.tr("to find the batch, a lookup scans {size} starting at this file position").format(size=say.size(skipped))
+            say.tr("to find the batch, the broker scans {size} from this file position").format(size=say.size(skipped))
             if skipped
             else say.tr("this batch")
         )
@@ -98,7 +98,7 @@ class _BatchTreeBuilder:
             FieldNode(
                 "relative_offset",
                 str(entry.relative_offset),
-                say.tr("offset {offset} after adding the segment's base offset").format(offset=indexed),
+                say.tr("offset {offset} (segment base offset + relative offset)").format(offset=indexed),
                 at,
                 at + 4,
             ),

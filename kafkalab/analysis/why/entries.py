@@ -160,7 +160,7 @@ class _EntryChainBuilder:
     def reordered(self) -> None:
         say, entry = self._say, self._entry
         self._trace_failure(entry.other._replace(at_ms=entry.failed_ms, offset=-1))
-        self._add_related_step(say.tr("{node} appended a batch that was sent later").format(node=say.node(entry.other.node_id)))
+        self._add_related_step(say.tr("{node} appended a later batch first").format(node=say.node(entry.other.node_id)))
         self._retry()
 
     def in_doubt(self) -> None:
@@ -253,7 +253,7 @@ class _EntryChainBuilder:
         if entry.cause == "new_consumer":
             has_cause |= entry.other.at_ms >= 0 and tracer.rebalances(entry.group, entry.other.at_ms, entry.step.at_ms)
             if not has_cause:
-                tracer.missing(entry.step.at_ms, say.tr("No rebalance or reset was recorded between the two fetches."))
+                tracer.missing(entry.step.at_ms, say.tr("No rebalance or offset reset was recorded between the two fetches."))
         is_new = entry.cause == "new_consumer"
         self._add_entry_step(
             headline,
@@ -267,7 +267,9 @@ class _EntryChainBuilder:
             trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + SAME_COMMIT_TOLERANCE_MS)
             text = say.tr("the log start offset advanced past these records")
         elif entry.start_offset < entry.other.offset and self._tracer.trace(self._truncating_election()):
-            text = say.tr("these records reused the offsets of lost records, and the group had already read past those offsets")
+            text = say.tr(
+                "these records were written at the same offsets as the lost records, and the group had already read past those offsets"
+            )
         else:
             self._trace_reset()
             text = (

@@ -220,7 +220,7 @@ class Tracer:
             self.missing(
                 steps.vacant.at_ms - 1,
                 self.say.tr(
-                    "The /controller znode was deleted explicitly by a client or the controller. The controller's ZooKeeper session was "
+                    "A client or the controller itself deleted the /controller znode while the controller's ZooKeeper session was "
                     "still active."
                 ),
             )

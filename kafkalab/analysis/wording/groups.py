@@ -67,7 +67,7 @@ def _reset_by(client_id: str, say: Voice) -> str:
 
 
 def _coordinator_loaded(event: ev.CoordinatorLoaded, say: Voice) -> Words:
-    contents = say.tr("{groups}, {offsets} loaded in {span}").format(
+    contents = say.tr("loaded {groups} and {offsets} in {span}").format(
         groups=say.trn("{n} group", "{n} groups", event.groups),
         offsets=say.trn("{n} offset", "{n} offsets", event.offsets),
         span=say.span(event.took_ms),

@@ -20,7 +20,7 @@ def _lost(event: RecordsLost, say: Voice) -> Words:
     elif event.cause == "unreplicated":
         why = say.tr("{old} acknowledged the records with acks=1 before they were replicated to the new leader, {new}")
     else:
-        why = say.tr("{new} became the leader without these records")
+        why = say.tr("{new} did not have these records when it became the leader")
     offsets = say.tr("offsets {first} to {last} in leader epoch {epoch}, written by {clients}").format(
         first=say.number(event.start_offset),
         last=say.number(event.end_offset - 1),

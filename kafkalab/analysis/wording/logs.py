@@ -49,8 +49,8 @@ def cut(cut_bytes: int, say: Voice) -> str:
 
 def _directory_failed(event: ev.LogDirectoryFailed, say: Voice) -> Words:
     headline = say.trn(
-        "{node} lost a log directory with {n} replica",
-        "{node} lost a log directory with {n} replicas",
+        "a log directory containing {n} replica failed on {node}",
+        "a log directory containing {n} replicas failed on {node}",
         event.replicas,
         node=say.node(event.node_id),
     )

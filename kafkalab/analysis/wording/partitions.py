@@ -56,7 +56,7 @@ def _reassignment_changed(event: ev.ReassignmentChanged, say: Voice) -> Words:
         else:
             text = say.tr("{partition} is moving to {new}") if new else say.tr("{partition} is moving away from {old}")
         return Words(text.format(partition=name, new=new, old=old), say.message(event.cause))
-    text = say.tr("reassignment of {name} canceled") if event.state == "taken back" else say.tr("{name} has moved")
+    text = say.tr("reassignment of {name} canceled") if event.state == "taken back" else say.tr("{name} was reassigned")
     headline = say.tr("{headline}: replicas {ids}").format(headline=text.format(name=name), ids=id_set(event.new_replicas))
     return Words(headline, say.message(event.cause))
 

@@ -328,8 +328,8 @@ class BrokerLifecycle:
             if untold := failed - self._told_offline:
                 names = ", ".join(sorted(map(uuid_to_text, untold)))
                 text = translatable(
-                    "the failure of log directory {names} could not be reported to the controllers within {ms} ms "
-                    "(log.dir.failure.timeout.ms)"
+                    "the broker could not notify the controllers within {ms} ms (log.dir.failure.timeout.ms) that log directory "
+                    "{names} had failed"
                 )
                 self._fail(text.format(names=names, ms=timeout_ms))
 

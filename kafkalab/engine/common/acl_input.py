@@ -64,7 +64,11 @@ def checked(acl: Acl) -> Acl:
                 translatable("The host must be an IP address, a range such as 10.0.0.0/8, or * for all: Kafka does not match host names.")
             ) from None
         if host != acl.host:
-            raise ValueError(translatable("Kafka compares hosts as strings. Enter this host as {host}.").format(host=host))
+            raise ValueError(
+                translatable(
+                    "Enter this host as {host}. Kafka compares hosts as strings, so other forms of the address do not match."
+                ).format(host=host)
+            )
     return acl
 
 

@@ -39,7 +39,10 @@ _CLASSICS: Final = (
     Classic(
         "expired-session",
         translatable("Expired session"),
-        translatable("The coordinator removes the member on its next heartbeat. The member loses its partitions and must rejoin."),
+        translatable(
+            "The coordinator removes the member from the group when the next heartbeat arrives. The member loses its partitions "
+            "and must rejoin."
+        ),
         Rule(expire=True),
     ),
     Classic(

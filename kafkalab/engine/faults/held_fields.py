@@ -179,7 +179,7 @@ def _checked_value(field: HeldField, value: Any) -> FieldValue:
     check_number(field.path, value, low, high)
     if field.path == "acks" and (value == 0) != (field.value == 0):
         text = translatable(
-            "acks cannot be changed to or from 0, because it determines whether the client expects a response. Use {nearest} instead."
+            "You cannot change acks to or from 0, because the client expects a response only when acks is not 0. Use {nearest} instead."
         )
         raise InvalidRule(text.format(nearest=1 if value == 0 else 0))
     number: float = value

@@ -147,7 +147,9 @@ def _check_api(key: ApiKey, rule: Rule) -> None:
         raise InvalidRule(text.format(api=spec.name))
     if not spec.on_broker and not rule.from_nodes:
         raise InvalidRule(
-            translatable("{api} is only sent by cluster nodes. Set from_nodes to match their requests.").format(api=spec.name)
+            translatable("Only cluster nodes send {api} requests. Set from_nodes to apply the rule to requests from nodes.").format(
+                api=spec.name
+            )
         )
     if key not in (fitting := _APIS_OF_EFFECT.get(rule.effect, APIS)):
         text = translatable("{effect} only applies to {apis}, not to {api}.")

@@ -296,8 +296,8 @@ class Fetcher:
             # If the logs diverge below the high watermark, either this node or the leader has lost committed records. Do not truncate,
             # because that would make the loss permanent.
             text = translatable(
-                "controller {leader_id} (the leader in epoch {epoch}) requested truncating the metadata log to offset {offset}, which is "
-                "below the high watermark {high_watermark}"
+                "controller {leader_id} (the leader in epoch {epoch}) told this node to truncate its metadata log to offset {offset},"
+                " which is below the high watermark {high_watermark}"
             )
             quorum = self._quorum
             self._on_fatal(

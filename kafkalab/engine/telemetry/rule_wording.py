@@ -49,7 +49,7 @@ _CHANGES: Final = {
 }
 _OUTCOMES: Final = {
     "released": translatable("released the held {api} request from {client}"),
-    "failed": translatable("held {api} request from {client} failed with an error"),
+    "failed": translatable("returned an error for the held {api} request from {client}"),
     "abandoned": translatable("{client} disconnected while its {api} request was held"),
 }
 _USUAL_APIS: Final = {Effect.CORRUPT: "Fetch", Effect.EXPIRE: "Heartbeat", Effect.FENCE: "EndTxn"}

@@ -14,7 +14,7 @@ from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted, Presence
 from kafkalab.engine.telemetry.view import LevelView
 
-_NOT_LISTED: Final = translatable("The broker hosts replicas, but the cluster does not list it as online.")
+_NOT_LISTED: Final = translatable("Replicas are assigned to this broker, but the cluster does not list the broker as online.")
 _NOT_HEARD: Final = translatable("The active controller is not receiving requests from this node.")
 _NO_QUORUM: Final = translatable("No active controller is responding.")
 

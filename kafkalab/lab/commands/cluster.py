@@ -500,7 +500,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         """Remove a controller from the quorum and the cluster, stopping it if it is running."""
         self._remove_controller(node_id, timeout)
 
-    @command("Upgrade the cluster", tip="Upgrades all features to the levels that a new cluster would use. This cannot be undone.")
+    @command("Upgrade the cluster", tip="Upgrades all feature levels to the defaults for a new cluster. This cannot be undone.")
     def upgrade(self, timeout: float = QUORUM_TIMEOUT_S) -> dict[str, int]:
         """Upgrade the feature levels to the defaults for a new cluster, and return the levels that changed.
 

@@ -70,8 +70,8 @@ class JavaCommands:
         if "listeners" in given:
             raise HostError(
                 translatable(
-                    "Set the worker's port instead of the listeners config. The worker can access your files, so it only listens on "
-                    "the loopback interface."
+                    "The listeners config cannot be changed. Set the worker's port instead. The worker listens only on the loopback "
+                    "interface because it has access to your files."
                 )
             )
         java = self._get_java_supervisor()

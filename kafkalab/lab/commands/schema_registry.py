@@ -37,7 +37,7 @@ class SchemaRegistryCommands:
         check_port(port or 0)
         return self._own_registry().start(port, timeout)
 
-    @command("Stop the schema registry", tip="Closes the registry's port. Its schemas are kept.")
+    @command("Stop the schema registry", tip="Closes the schema registry's port. Registered schemas are kept.")
     def stop_schema_registry(self) -> None:
         """Stop the schema registry if it is running. Its schemas remain in the ``_schemas`` topic."""
         self._own_registry().stop()

@@ -101,7 +101,7 @@ def _check_single_node(data_dir: Path, node_id: int, directory_id: str | None) -
     """
     if not metadata_directory(data_dir).is_dir():
         if _partitions(data_dir):
-            text = translatable("is one of several log directories of Apache Kafka node {node_id} and does not contain the metadata log")
+            text = translatable("does not contain the metadata log (Apache Kafka node {node_id} stores it in another log directory)")
             raise _refusal(data_dir, text.format(node_id=node_id))
         return None  # The directory was formatted, but the node was never started.
     try:
@@ -123,7 +123,7 @@ def _check_single_node(data_dir: Path, node_id: int, directory_id: str | None) -
         raise _refusal(data_dir, text.format(node_id=node_id, brokers=joined((noun, listed(brokers)), " ")))
     directories = {uuid_to_text(log_dir_id) for log_dir_id in brokers[node_id].log_dirs}
     if directories - {directory_id}:
-        text = translatable("is only one of the {count} log directories that Apache Kafka node {node_id} needs")
+        text = translatable("is incomplete: Apache Kafka node {node_id} needs {count} log directories, and this is only one of them")
         raise _refusal(data_dir, text.format(count=len(directories), node_id=node_id))
     return brokers[node_id].rack
 

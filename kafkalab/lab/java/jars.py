@@ -73,7 +73,7 @@ def pinned_jars(kind: JavaKind) -> list[PinnedJar]:
     if (resources := resources_dir()) is None:
         raise HostError(
             translatable(
-                "This KafkaLab installation is missing the list of jars to download. Specify a Kafka installation directory instead."
+                "KafkaLab cannot download the JARs because its download list is missing. Specify a Kafka installation directory instead."
             )
         )
     lines = (resources / "java" / f"{kind}.txt").read_text(encoding="ascii").splitlines()

@@ -576,7 +576,11 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
     known = remembered_plan(data_dir) or cluster
     first = next(unused_ids(FIRST_CONTROLLER_ID, {node.node_id for node in known.nodes}))
     if sum(BROKER not in node.roles for node in known.controllers) >= NODES_MAX:
-        raise HostError(translatable("A cluster can have at most {count} controllers, including removed ones.").format(count=NODES_MAX))
+        raise HostError(
+            translatable("A cluster can have at most {count} controllers. Controllers that were removed count toward this limit.").format(
+                count=NODES_MAX
+            )
+        )
     like = cluster.controllers[0].controller_listener
     assert like is not None, "controllers have a listener"
     port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng).take(like.host, None)
@@ -707,8 +711,8 @@ def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
                 "directories to 1, or choose another data directory."
             )
             several = translatable(
-                "The cluster in {path} uses {found} log directories per node, which cannot be reduced to {asked}. Set the number of log "
-                "directories to {found} or more, or choose another data directory."
+                "The cluster in {path} uses {found} log directories per node. You cannot reduce this number to {asked}. Set it to "
+                "{found} or more, or choose another data directory."
             )
             raise HostError((singular if found == 1 else several).format(path=data_dir, found=found, asked=asked))
 

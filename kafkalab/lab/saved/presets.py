@@ -46,7 +46,7 @@ _KAFKA_DEFAULTS: Final = {"default.replication.factor": "1", "group.initial.reba
 PRESETS: Final = {
     "learn": Preset(
         translatable("Learn"),
-        translatable("Short timeouts and small segments: failovers, retention and compaction take seconds."),
+        translatable("Uses short timeouts and small segments, so failover, retention and compaction happen within seconds."),
         ClusterOptions(config=_SHORT_TIMEOUTS),
     ),
     "kafka": Preset(
@@ -56,7 +56,9 @@ PRESETS: Final = {
     ),
     "single": Preset(
         translatable("One node"),
-        translatable("One node that is both broker and controller. Uses the fewest resources for local development."),
+        translatable(
+            "A single node acts as both broker and controller. This setup uses the fewest resources and is suitable for local development."
+        ),
         ClusterOptions(brokers=1, controllers=1, combined=True),
     ),
     "zookeeper": Preset(

@@ -169,8 +169,8 @@ def check_rights_of_controllers(listeners: ListenerPlans, settings: Mapping[str,
         listener=listeners.controller_alias, principal=ANONYMOUS
     )
     remedy = translatable(
-        "Either add {principal} to super.users, or let KafkaLab secure this listener by removing it from the listeners and "
-        "advertised.listeners configs."
+        "Add {principal} to super.users. Alternatively, remove this listener from the listeners and advertised.listeners configs so "
+        "that KafkaLab can secure it."
     ).format(principal=ANONYMOUS)
     if controllers > 1:
         raise HostError(

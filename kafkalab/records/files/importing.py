@@ -39,17 +39,20 @@ _DOUBTS_OF_LINES: Final = {
     ),
     Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are read as local time. Lines: {lines}."),
     Matter.EMPTY_VALUES: translatable(
-        "Empty values are imported as tombstones only if their value_encoding column is null. Lines: {lines}."
+        "Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column "
+        "and set it to null."
     ),
     Matter.REWRITTEN_JSON: translatable(
-        "The exporting tool reformatted whitespace or numbers in the JSON. Export raw data for an exact copy. Lines: {lines}."
+        "The tool that exported this file reformatted whitespace or numbers in the JSON (lines: {lines}). For an exact copy, export "
+        "the raw data."
     ),
 }
 _COMPRESSED: Final = translatable("Some records exceed the topic's max.message.bytes unless they are compressed. Lines: {lines}.")
 _LEFT_OUT_VALUE: Final = translatable("Records without a value are imported as tombstones. Lines: {lines}.")
 _REORDERED: Final = translatable("The records are written in offset order, not in the order they appear in the file.")
 _SHOWN_ONLY: Final = translatable(
-    "{program} exports decoded data. Records that were decoded with a schema are imported as JSON unless you choose a format."
+    "{program} decodes records when it exports them. Records that originally used a schema are therefore imported as JSON unless you "
+    "choose a format."
 )
 
 
@@ -321,8 +324,8 @@ class RecordFile:
             survey.doubtful_columns.add(column)
             if index < _LISTED_MAX:
                 text = translatable(
-                    "The column “{name}” mixes numbers and text, or uses a localized number format: “{cell}” on line {line}. Use a "
-                    "number format such as 1234.5, or import the column as text."
+                    "The column “{name}” mixes numbers and text, or uses a localized number format (see “{cell}” on line {line}). "
+                    "Write numbers like 1234.5, or import the column as text."
                 )
                 survey.doubts.append((Matter.MIXED_COLUMNS, text.format(name=brief(column, 30), cell=brief(cell, 30), line=line)))
         if survey.is_table and survey.count > 1 and _TOTAL.fullmatch(next(filter(None, last.data.values()), "")):

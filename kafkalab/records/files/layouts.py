@@ -17,7 +17,8 @@ from kafkalab.records.files.origins import origin_of, refuse_lossy_table
 
 _BY_POSITION: Final = {1: ["value"], 2: ["key", "value"]}
 _RESEMBLES: Final = translatable(
-    "The entries look like Kafka records but are missing the key or value field, so the entire entry is used as the record value."
+    "The entries look like Kafka records, but the key or value field is missing. Each entry is therefore imported in full as the "
+    "value of one record."
 )
 
 
@@ -63,8 +64,8 @@ def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
         doubt = translatable("Each object contains only a “value” field, which is imported as the record value.") if has_only_values else ""
     elif records:
         message = translatable(
-            "Line {line} looks like a key-value record, but line {other} does not. All entries are therefore imported in full as "
-            "record values."
+            "Line {line} looks like a key-value record, but line {other} does not. Each entry is therefore imported as a record "
+            "value, without being split into key and value."
         )
         doubt = message.format(line=record_line, other=other_line)
     elif wrapping_line:
@@ -81,7 +82,9 @@ def decide_for_text(entries: Iterable[Entry], head: Sequence[str], survey: Surve
         if text and text.lstrip().startswith("{"):
             with suppress(JsonError):
                 if _is_record(tuple(read_json(text))):
-                    message = translatable("Line {line} looks like a key-value record, but the file does not start with JSON.")
+                    message = translatable(
+                        "Line {line} looks like a key-value record in JSON format, but the beginning of the file is not JSON."
+                    )
                     survey.doubts.append((Matter.LAYOUT, message.format(line=line)))
                     return
     if tables.is_likely_table(head):

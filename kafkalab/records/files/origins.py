@@ -97,14 +97,13 @@ def restore(origin: Origin, written: Mapping[str, Any], fields: dict[str, Any], 
 def _incomplete_export_error(origin: Origin) -> FormatError:
     if origin is Origin.CONSOLE:
         return FormatError(translatable("Redpanda Console did not export this record in full. Export it with “Include raw data”."))
-    message = translatable("{program} did not export this record in full. Export the topic with kafkalab export.")
+    message = translatable("This record is incomplete in the export from {program}. Use kafkalab export to export the topic instead.")
     return FormatError(message.format(program=origin))
 
 
 def _already_decoded_error(origin: Origin, encoding: str) -> FormatError:
     message = translatable(
-        "{program} exported this record in decoded form (originally {encoding}). Choose a format to re-encode it, or export the raw "
-        "bytes instead."
+        "{program} decoded this record from {encoding} during the export. Choose a format to re-encode it, or export the raw bytes instead."
     )
     return FileRefusal(Matter.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
 

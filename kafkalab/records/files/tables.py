@@ -118,8 +118,8 @@ def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, st
             if any(cell.strip() for cell in cells) and not is_header:
                 if len(cells) < width or any(cell.strip() for cell in cells[width:]):
                     message = translatable(
-                        "The row has {found} cells, but the table has {expected} columns. Check the delimiter and the quotes, and make "
-                        "sure that the file is complete."
+                        "The row has {found} cells, but the table has {expected} columns. Check the delimiter and quoting, and make "
+                        "sure that the file is not truncated."
                     )
                     raise at_line(line, FileRefusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
                 yield line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}
@@ -206,7 +206,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
     elif _record_header([header]) or _is_clearly_header(header, below):
         return header
     elif _looks_like_data(header, below):
-        message = translatable("Line {line} looks like data, so the table is read without a header: “{cells}”.")
+        message = translatable("Line {line} (“{cells}”) looks like data, so it is not treated as a header row.")
         table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
         return None
     else:

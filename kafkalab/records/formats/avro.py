@@ -76,8 +76,8 @@ class AvroSchema(Schema):
             self._type.write(data, "$", sink)
         except LimitError:
             reason = translatable(
-                "The record cannot be built from the schema's defaults because it is too large or a union type is ambiguous. "
-                "Specify more fields explicitly."
+                "Cannot fill in the missing fields from the schema's defaults: either the record would be too large or a union type "
+                "is ambiguous. Specify more fields explicitly."
             )
             raise FormatError(reason) from None
         except RecursionError:

@@ -125,5 +125,5 @@ def damaged() -> FormatError:
 
 
 def unpacks_too_large() -> FormatError:
-    text = translatable("The compressed data in this record is not shown because it exceeds {megabytes} MB.")
+    text = translatable("The data in this record is not shown because it exceeds {megabytes} MB when decompressed.")
     return FormatError(text.format(megabytes=UNPACKED_BYTES_MAX // 1_000_000))

@@ -224,7 +224,7 @@ class JsonConverter:
         inner, depth, problem = self._types(name), self._depth, self.problem
         if inner is None:
             self._note(
-                translatable("{field} contains a {type}, which the schema does not define. It is shown as bytes."),
+                translatable("{field} is shown as bytes because it contains a message of type {type}, which the schema does not define."),
                 path,
                 type=brief(name, 80),
             )

@@ -28,7 +28,7 @@ class MessagePackFormat(Format):
 
 class _ReadOnlyFormat(Format):
     def encode(self, text: str) -> bytes:
-        raise FormatError(translatable("This format is read-only. To write a record, choose a schema file or Hex."))
+        raise FormatError(translatable("This format can only decode records. To write a record, choose a schema file or the Hex format."))
 
 
 class ProtobufFieldsFormat(_ReadOnlyFormat):

@@ -139,8 +139,8 @@ class SchemaRegistry:
             self._failures[None if isinstance(error, RegistryUnavailable) else key] = str(error)
             if len(self._failures) >= MISSES_MAX:
                 self._failures[None] = translatable(
-                    "Schema lookups were stopped because many of the schema IDs do not exist in the registry. Choose another format for "
-                    "these records."
+                    "KafkaLab stopped looking up schemas because many of the schema IDs were not found in the registry. Choose "
+                    "another format for these records."
                 )
             raise
 

@@ -178,7 +178,7 @@ class _Checker:
         for name in sorted(read.get("required", set()) - written.get("required", set())):
             declared = read.get("properties", {}).get(name, ANYTHING)
             if not any(node.has_default for node in (declared, *declared.parts)):
-                text = translatable("The property is required and has no default in {reader}, but is not required in {writer}.")
+                text = translatable("The property is optional in {writer}, but in {reader} it is required and has no default.")
                 yield _Problem(f".{name}", "REQUIRED_ATTRIBUTE_ADDED", text, {})
         read_rest, written_rest = read.get("additionalProperties", ANYTHING), written.get("additionalProperties", ANYTHING)
         problems = self.problems(read_rest, written_rest, ".*")

@@ -107,8 +107,8 @@ class _Checker:
             if before or (len(moved) > 1 and (len(origins) > 1 or None in origins)):
                 kind = "FIELD_MOVED_TO_EXISTING_ONEOF" if before else "MULTIPLE_FIELDS_MOVED_TO_ONEOF"
                 text = translatable(
-                    "The field belongs to the oneof {name} in {reader}, but in {writer} it can be set together with other fields "
-                    "of that oneof."
+                    "In {reader}, this field is part of the oneof {name}, whose fields are mutually exclusive. In {writer}, it can be"
+                    " set together with other fields from that oneof."
                 )
                 for number in moved:
                     self._report(f"{path}.{fields[number]}", kind, text, name=name)

@@ -33,8 +33,8 @@ def last_replica_standing(stage: ScenarioStage) -> None:
     stage.check(written is not None and written.error is Errors.NONE, "a leader accepts records with acks=1")
     stage.tell(
         translatable(
-            "broker 2 stops and becomes an eligible leader replica (ELR); the ISR is now below min.insync.replicas, but broker 3 "
-            "still accepts a record with acks=1"
+            "broker 2 stops and becomes an eligible leader replica (ELR); the ISR is now smaller than min.insync.replicas, but broker"
+            " 3 still accepts an acks=1 write"
         )
     )
     stage.power_loss(3)
@@ -87,7 +87,7 @@ def call_me_maybe(stage: ScenarioStage) -> None:
     unsafe.write(2)
     stage.tell(
         translatable(
-            "after broker 1 is killed, {safe} has no leader, while broker {new} takes over {unsafe} in an unclean election"
+            "after broker 1 is killed, {safe} has no leader, but an unclean election makes broker {new} the leader of {unsafe}"
         ).format(safe=safe, new=new, unsafe=unsafe)
     )
     stage.restart(1)
@@ -138,8 +138,8 @@ def unclean_election(stage: ScenarioStage) -> None:
     stage.check(told == (before, 3), f"a consumer that sends its epoch learns that this epoch ended at 3, not {told}")
     stage.tell(
         translatable(
-            "broker 1 is killed and broker 2 wins an unclean election, so a consumer at offset 6 receives OFFSET_OUT_OF_RANGE (1) or "
-            "detects that the log was truncated to offset 3"
+            "broker 1 is killed and broker 2 wins an unclean election; a consumer at offset 6 then either receives "
+            "OFFSET_OUT_OF_RANGE (1) or detects that the log was truncated to offset 3"
         )
     )
     _expect(stage, put(2, 6, b"g"), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
@@ -160,7 +160,8 @@ def unclean_election(stage: ScenarioStage) -> None:
     _expect(stage, put(1, 5, b"z"), Errors.NONE, 5)
     stage.tell(
         translatable(
-            "broker 1 truncates its log and producer state, so it expects sequence number 5 next and still detects duplicates and gaps"
+            "broker 1 truncates its log and rolls back its producer state; it now expects sequence number 5 and still detects "
+            "duplicates and gaps"
         )
     )
 
@@ -186,8 +187,8 @@ def idempotent_retry(stage: ScenarioStage) -> None:
     repeat(2)
     stage.tell(
         translatable(
-            "after broker 1 stops, broker 2 returns the original offsets for duplicate batches and rejects a sequence gap with "
-            "OUT_OF_ORDER_SEQUENCE_NUMBER (45)"
+            "after broker 1 stops, broker 2 recognizes duplicate batches and returns their original offsets; it rejects a batch that "
+            "skips sequence numbers with OUT_OF_ORDER_SEQUENCE_NUMBER (45)"
         )
     )
     files = stage.files(1)
@@ -201,7 +202,10 @@ def idempotent_retry(stage: ScenarioStage) -> None:
     partition.wait_leader(1)
     repeat(1)
     stage.tell(
-        translatable("broker 1 restarts without its producer snapshots, takes over when broker 2 is killed, and returns the same responses")
+        translatable(
+            "broker 1 restarts without its producer snapshots and takes over when broker 2 is killed; it gives the producer the "
+            "same responses as before"
+        )
     )
     stage.restart(2)
     partition.wait_isr(1, 2)
@@ -273,7 +277,10 @@ SCENARIOS: Final = (
         "R10",
         translatable("The last in-sync replica loses records in a power failure"),
         "KIP-966",
-        translatable("An eligible leader replica is elected instead of the replica that lost records. No acknowledged record is lost."),
+        translatable(
+            "The replica that lost records is not elected. An eligible leader replica (ELR) takes over instead, so no "
+            "acknowledged records are lost."
+        ),
         last_replica_standing,
     ),
     Scenario(
@@ -299,11 +306,11 @@ SCENARIOS: Final = (
     ),
     Scenario(
         "R13",
-        translatable("An idempotent producer retries after a failover, a restart and the loss of producer snapshots"),
+        translatable("An idempotent producer retries after a failover, after a restart, and after producer snapshots are lost"),
         "KIP-360, KAFKA-7190",
         translatable(
-            "Retried batches return their original offsets, a sequence gap fails with OUT_OF_ORDER_SEQUENCE_NUMBER (45), and no record "
-            "is duplicated."
+            "The broker responds to retried batches with their original offsets, so no record is duplicated. A batch that skips "
+            "sequence numbers fails with OUT_OF_ORDER_SEQUENCE_NUMBER (45)."
         ),
         idempotent_retry,
         Setup(brokers=2),

@@ -182,7 +182,8 @@ def _expire_silent_member(stage: ScenarioStage) -> _Member:
     _expect(stage, second.beat(second.epoch - 1), Errors.FENCED_MEMBER_EPOCH, "a heartbeat with an old epoch")
     stage.tell(
         translatable(
-            "the coordinator rejects another member with the instance ID reader-1, and also rejects a heartbeat with a stale epoch"
+            "the coordinator rejects a second member that uses the instance ID reader-1, and also rejects a heartbeat that has a "
+            "stale epoch"
         )
     )
 
@@ -213,7 +214,8 @@ def _migrate(stage: ScenarioStage, member: _Member) -> None:
     _expect_type(stage, "consumer")
     stage.tell(
         translatable(
-            "a member joins the consumer group using the classic protocol and is assigned a partition once the second member releases it"
+            "a member that uses the classic protocol joins the consumer group, and is assigned a partition after the second member "
+            "releases it"
         )
     )
 

@@ -37,8 +37,8 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
     stage.look_at()
     stage.tell(
         translatable(
-            "controllers {old} (active) and {ally} are isolated from the majority, and controller {old} receives a request to "
-            "create topic {topic}"
+            "controllers {old} and {ally} are isolated from the majority; controller {old}, which is still active, receives a request"
+            " to create topic {topic}"
         ).format(old=old, ally=ally, topic=LONELY)
     )
     stage.wait(lambda: stage.active_controller() in majority, "another controller is active")
@@ -53,7 +53,7 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
     stage.check(stage.topic_id(LONELY) is None, f"topic {LONELY} does not exist")
     stage.check(stage.topic_id(AGREED) is not None, f"topic {AGREED} exists")
     stage.tell(
-        translatable("controller {old} reconnects, and topic {topic} was never created (CreateTopics result: {answer})").format(
+        translatable("controller {old} reconnects; topic {topic} does not exist (CreateTopics result: {answer})").format(
             old=old, topic=LONELY, answer=NO_RESPONSE if answer is None else answer.name
         )
     )
@@ -85,7 +85,7 @@ def _lag_until_snapshot_needed(stage: ScenarioStage) -> None:
     for number in range(TOPICS):
         stage.create_assigned_topic(f"topic-{number}", ((1, 2, 3),))
     stage.tell(
-        translatable("controller {behind} is killed at log end offset {end}, and then {count} topics are created").format(
+        translatable("controller {behind} is killed when its log end offset is {end}, and then {count} topics are created").format(
             behind=behind, end=end, count=TOPICS
         )
     )
@@ -120,7 +120,7 @@ def _lag_until_snapshot_needed(stage: ScenarioStage) -> None:
     stage.create_assigned_topic("after-all", ((1, 2, 3),))
     stage.check(all(stage.topic_id(f"topic-{number}") is not None for number in range(TOPICS)), "all topics exist")
     stage.tell(
-        translatable("controller {active} is also killed, and controller {new} takes over with all {count} topics").format(
+        translatable("controller {active} is also killed and controller {new} takes over; all {count} topics still exist").format(
             active=active, new=stage.active_controller(), count=TOPICS
         )
     )

@@ -77,7 +77,7 @@ def both_lose_what_was_not_flushed(stage: ScenarioStage) -> None:
     stage.tell(translatable("broker 2 loses power after flushing all its records, which leaves broker 1 as the only in-sync replica"))
     partition.write(2)
     stage.power_loss(1)
-    stage.tell(translatable("broker 1 loses all its records in a power failure because none had been flushed"))
+    stage.tell(translatable("broker 1 loses power before it has flushed any records, so all of its records are lost"))
     stage.restart(2)
     stage.wait(lambda: not stage.is_fenced(2) and partition.leader != 1, "broker 2 is unfenced, and broker 1 is not the leader")
     stage.sleep(QUIET_S)
@@ -174,7 +174,8 @@ def elections_without_data(stage: ScenarioStage) -> None:
         partition.wait_leader(1)
         stage.tell(
             translatable(
-                "with no new writes, leadership moves to broker 2 while broker 1 restarts, then returns to broker 1 in epoch {epoch}"
+                "broker 2 takes over while broker 1 restarts, then broker 1 becomes the leader again in epoch {epoch}; no records are"
+                " written during this time"
             ).format(epoch=partition.state.leader_epoch)
         )
     stage.stop(1)
@@ -199,7 +200,8 @@ def elections_without_data(stage: ScenarioStage) -> None:
     check_epochs()
     stage.tell(
         translatable(
-            "looking up an empty leader epoch returns epoch {first} and end offset 2, even after broker {leader} appends new records"
+            "end offset lookups for leader epochs that contain no records return epoch {first} and offset 2, even after broker "
+            "{leader} appends new records"
         ).format(first=first, leader=leader)
     )
     stage.restart(1)
@@ -415,8 +417,8 @@ SCENARIOS: Final = (
         translatable("Requests with stale and future leader epochs"),
         "KIP-320",
         translatable(
-            "Requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75), and consumers can look up the offset where "
-            "their leader epoch ended."
+            "The requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75). Consumers can look up the end offset of "
+            "their last known leader epoch."
         ),
         stale_and_future_epochs,
     ),
@@ -424,7 +426,7 @@ SCENARIOS: Final = (
         "R5",
         translatable("Multiple elections with no writes in between"),
         "KAFKA-10706",
-        translatable("Leader epochs without records do not block followers, and all replicas end up with identical logs."),
+        translatable("Followers keep replicating even if some leader epochs contain no records. All replicas end up with identical logs."),
         elections_without_data,
     ),
     Scenario(
@@ -447,13 +449,13 @@ SCENARIOS: Final = (
         "R8",
         translatable("A lagging follower restarts while the ISR is below min.insync.replicas"),
         "KAFKA-19996, KIP-966",
-        translatable("The follower joins the ISR only when it has all of the leader's records, and does not drop out again."),
+        translatable("The follower joins the ISR only after it has replicated all of the leader's records. It then stays in the ISR."),
         stale_follower_does_not_flap,
         Setup(brokers=2, config={"replica.fetch.max.bytes": 1, "replica.fetch.response.max.bytes": 1}),
     ),
     Scenario(
         "R9",
-        translatable("A leader tries to add a fenced broker, or a broker with a stale epoch, to the ISR"),
+        translatable("A leader tries to add a broker to the ISR, but the broker is fenced or has a stale epoch"),
         "KIP-903",
         translatable("The controller returns INELIGIBLE_REPLICA (107), and the ISR does not change."),
         stale_broker_epoch_does_not_join,

@@ -184,7 +184,8 @@ def zombie(stage: ScenarioStage) -> None:
     stage.check((new.id, new.epoch) > (old.id, old.epoch), "the second producer with the same transactional.id gets a higher epoch")
     stage.tell(
         translatable(
-            "a second producer starts with the same transactional.id and is assigned epoch {epoch}, which aborts the open transaction"
+            "a second producer starts with the same transactional.id and is assigned epoch {epoch}, so the coordinator aborts the "
+            "open transaction"
         ).format(epoch=new.epoch)
     )
     _wait_markers(partition, 1, "the transaction is aborted")
@@ -371,7 +372,7 @@ SCENARIOS: Final = (
         "R18",
         translatable("The transaction coordinator is killed after deciding to commit"),
         "KIP-98",
-        translatable("The next coordinator completes the commit, with one marker in each partition."),
+        translatable("The new coordinator completes the commit, and each partition ends up with one commit marker."),
         coordinator_dies,
         SETUP,
     ),

@@ -98,7 +98,7 @@ class UndoStack(QObject):
                 self.replayed.emit()
                 if result is not None:
                     self.reported.emit(
-                        (tr("Redone: {change}") if target is self._done else tr("Undone: {change}")).format(change=step.text)
+                        (tr("Reapplied: {change}") if target is self._done else tr("Undone: {change}")).format(change=step.text)
                     )
             else:
                 # Discard the failed step. Otherwise, a step that can never succeed, such as a change to a deleted topic, would block every

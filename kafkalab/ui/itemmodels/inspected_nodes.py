@@ -74,8 +74,8 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
         stale_leads = model.stale_leads(node.node_id)
         if stale_leads:
             tip = tr(
-                "the broker is isolated and has not detected that it lost leadership, so clients with stale metadata can still use it"
-                " as the leader"
+                "this broker is isolated and has not detected that it is no longer the leader, so clients with stale metadata may "
+                "still send requests to it"
             )
             facts.append(Fact(tr("stale leader for"), trn("{n} partition", "{n} partitions", stale_leads), Tone.WARN, tip=tip))
         if node.rack:

@@ -81,7 +81,7 @@ def _other_machine(listeners: Sequence[ListenerReach], network_address: str | No
     wide = next((listener for listener in listeners if listener.is_wide), None)
     if wide is None:
         return ConnectionInstructions(origin, "", tr("Brokers only accept connections from this machine."), f"{START} --host 0.0.0.0")
-    note = tr("Remote clients can reach the brokers, but the brokers advertise {host}.").format(host=_host(wide) or tr("no address"))
+    note = tr("The brokers accept remote connections, but they advertise {host} to clients.").format(host=_host(wide) or tr("no address"))
     if network_address is None:
         return ConnectionInstructions(origin, "", tr("{note} This machine is not connected to a network.").format(note=note))
     return ConnectionInstructions(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {network_address}")

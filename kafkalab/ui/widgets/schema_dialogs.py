@@ -111,7 +111,7 @@ class RegistryDialog(_SchemaDialog):
         self.user = QLineEdit(known.user, placeholderText=tr("For basic authentication"))
         self.password = QLineEdit(known.password, placeholderText=tr("Kept until the window closes"), echoMode=QLineEdit.EchoMode.Password)
         subject = "" if choice.kind is FormatKind.AUTO else choice.subject
-        self.subject = QLineEdit(subject, placeholderText=tr("Its latest version is used to write records"))
+        self.subject = QLineEdit(subject, placeholderText=tr("Records are written with this subject's latest schema"))
         rows = (
             (tr("Address"), self.url),
             (tr("User"), self.user),

@@ -109,7 +109,7 @@ _PARTITIONING: Final = (
         "sticky.partitioning.linger.ms",
         "10",
         translatable(
-            "How long the producer keeps sending records without a key to the same partition (0 = a random partition for each record)."
+            "How long the producer sticks to one partition for records that have no key (0 = pick a random partition for each record)."
         ),
         bounds=(0, 900_000),
     ),
@@ -284,7 +284,7 @@ _ACKNOWLEDGING: Final = (
     ProgramSetting(
         "fails_on",
         "",
-        translatable("Optional. Processing fails for records whose key or value contains this text."),
+        translatable("Optional. Simulates a processing failure for each record whose key or value contains this text."),
         label=translatable("Fail records containing"),
         when=_with("group.protocol", "share"),
         is_optional=True,
@@ -292,7 +292,9 @@ _ACKNOWLEDGING: Final = (
     ProgramSetting(
         "on_failure",
         "release",
-        translatable("Released records are redelivered up to the group's delivery limit. Rejected records are not redelivered."),
+        translatable(
+            "A released record is redelivered until it reaches the group's delivery count limit. A rejected record is not redelivered."
+        ),
         ("release", "reject"),
         label=translatable("On failure"),
         when=_with("group.protocol", "share"),
@@ -354,7 +356,9 @@ _OFFSETS: Final = _not_shared(
     ProgramSetting(
         "commit_records",
         "0",
-        translatable("Commit after this many records (0 = after each poll), and when partitions are revoked."),
+        translatable(
+            "The number of records between commits (0 = commit after each poll). The consumer also commits when its partitions are revoked."
+        ),
         bounds=(0, INT_MAX),
         label=translatable("Records per commit"),
         when=_with("enable.auto.commit", "false"),

@@ -129,7 +129,7 @@ def test_fencing_is_reported_for_a_duplicate_producer_but_not_for_a_restart(
     assert not lab.findings()
     first.produce(topic, b"late")
     finding = patients.found("fenced-by-twin")
-    assert finding.client_id == "first" and f"(second) started with the same transactional id, {topic}," in finding.text
+    assert finding.client_id == "first" and f"(second) started with the same transactional id, {topic}." in finding.text
     assert [row.api for row in lab.requests_of(finding)][:2] == ["InitProducerId", "Produce" if is_open else "AddPartitionsToTxn"]
 
 

@@ -110,7 +110,7 @@ def test_a_restore_is_reported_until_its_task_writes(
         partition = {"partition": 0, "fetch_offset": 3, "partition_max_bytes": 1}
         client.ask(ApiKey.FETCH, 12, {"max_wait": 0, "min_bytes": 1, "topics": [{"topic": changelog, "partitions": [partition]}]})
         text = patients.found("long-restore").text
-        assert changelog in text and text.endswith("with 7 offsets remaining. These tasks are blocked until the restore finishes: 0_0.")
+        assert changelog in text and text.endswith("still 7 offsets behind. These tasks are blocked until the restore finishes: 0_0.")
         write(1)
         wait_for(lambda: all(finding.is_over for finding in lab.findings(kind="long-restore")), "the restore is over")
 

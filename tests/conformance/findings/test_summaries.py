@@ -285,7 +285,7 @@ def test_a_crash_after_the_first_batch_is_not_blamed_on_commits(lab, patients, t
     write(patients, ORDERS[:1])
     config = {"group.id": topic, "auto.offset.reset": "earliest", "enable.auto.commit": False}
     run_and_crash(lab, topic, f"c = Consumer(config | {config}); c.subscribe([topic]); c.consume(1)")
-    assert f"right after it received the record at offset 0 of {topic}-0" in patients.found("quits-after-batch").text
+    assert f"record at offset 0 of {topic}-0, then immediately stopped" in patients.found("quits-after-batch").text
     assert patients.kinds() == {"quits-after-batch"}
 
 

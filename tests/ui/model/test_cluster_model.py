@@ -464,7 +464,7 @@ def test_the_notice_mentions_writes_that_wait_for_the_isr() -> None:
     cluster = samples.running(model)
     cluster.kill(2)
     cluster.run(model, 500)
-    assert model.notice is not None and "Other acks=all writes are blocked until the ISR shrinks" in model.notice.text
+    assert model.notice is not None and "On some other partitions, acks=all writes are blocked until the ISR shrinks" in model.notice.text
     cluster.pause(3)
     cluster.run(model, 500)
     assert model.notice is not None and model.notice.text.startswith("Brokers 2 and 3 are offline.")

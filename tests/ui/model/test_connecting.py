@@ -62,7 +62,7 @@ def test_other_machines_cannot_use_an_advertised_localhost() -> None:
     other = ways(wide)[2]
     assert (
         other.note
-        == "Remote clients can reach the brokers, but the brokers advertise localhost. To allow these clients, start KafkaLab with:"
+        == "The brokers accept remote connections, but they advertise localhost to clients. To allow these clients, start KafkaLab with:"
     )
     assert other.command == f"kafkalab app --host 0.0.0.0 --advertised-host {NETWORK}"
     assert ways(wide, network=None)[2].command == "", "there are no other machines to serve"

@@ -86,7 +86,7 @@ def test_a_deleted_controller_znode_needs_no_session_to_end(model: ClusterModel,
         "brokers notified",
         "broker 3 won against 1 and 2",
     ]
-    assert why(model, Link.controller())[0].endswith("The controller's ZooKeeper session was still active.")
+    assert why(model, Link.controller())[0].endswith("the controller's ZooKeeper session was still active.")
 
 
 def test_no_step_is_awaited_once_kraft_has_taken_over(model: ClusterModel, cluster: SampleZooKeeperCluster) -> None:
@@ -126,12 +126,14 @@ def test_the_ensemble_bears_the_loss_of_one_server_and_not_of_two(model: Cluster
     cluster.kill_server(201)
     cluster.run(model, 100)
     assert model.health.text == "Degraded · ZooKeeper 201 down"
-    assert model.notice.text == "ZooKeeper 201 is down. 2 of 3 ZooKeeper servers still form a quorum."
+    assert model.notice.text == "ZooKeeper 201 is down. ZooKeeper still has a quorum (2 of 3 servers)."
     cluster.kill_server(202)
     cluster.run(model, 100)
     assert (model.health.text, model.health.link) == ("No ZooKeeper quorum", Link.ensemble())
-    assert model.notice.text.startswith("ZooKeeper 201 and 202 are down. ZooKeeper needs 2 of its 3 servers. Reads and writes continue")
-    assert model.notice.actions[0].label == "Restart ZooKeeper 201" and session_of(model, 3) == ("session on hold", Tone.WARN)
+    assert model.notice.text.startswith(
+        "ZooKeeper 201 and 202 are down. ZooKeeper needs 2 of its 3 servers to form a quorum. Reads and writes continue"
+    )
+    assert model.notice.actions[0].label == "Restart ZooKeeper 201" and session_of(model, 3) == ("session timer paused", Tone.WARN)
     assert why(model, Link.ensemble()) == ["ZooKeeper 201 killed", "ZooKeeper 202 killed"]
 
 

@@ -97,7 +97,7 @@ def test_every_link_fault_is_an_action_with_its_python(window: MainWindow) -> No
     tips = {name: window.registry[name].toolTip() for name in names}
     assert all("Python: lab." in tip for tip in tips.values()), tips
     assert tips["link.isolate"].endswith("lab.isolate(2)") and tips["node.kill"].endswith("lab.kill(2)")
-    assert window.registry["link.delay"].text() == "Delay a link to broker 2…"
+    assert window.registry["link.delay"].text() == "Add latency on a link to broker 2…"
     faults = next(action.menu() for action in window.menus.actions() if action.text() == "Faults")
     assert isinstance(faults, QMenu)
     assert {"link.isolate", "link.heal", "link.heal_all", "clock.jump"} <= {action.objectName() for action in faults.actions()}

@@ -258,7 +258,7 @@ def test_partitions_without_a_commit_are_reported_separately_from_lag(window: Ma
     group.partitions = {tp: place for tp, place in group.partitions.items() if tp == TopicPartition("orders", 0)}
     found = window.context.diagnose(group.link)
     assert found is not None and found.headline == "billing has no members, and 7 records are unread."
-    assert "The lag does not include orders-1, orders-2," in found.cause
+    assert "no committed offset (orders-1, orders-2)" in found.cause
 
 
 def test_a_page_lists_the_events_of_its_resource(window: MainWindow) -> None:
@@ -354,7 +354,7 @@ def test_a_long_group_name_leaves_room_for_the_rest(window: MainWindow, model: C
     assert window.strip.newest.whole_text() == f"{short} is stable"
     group = model.groups["billing"]
     group.group_id = name
-    assert unread_words([group], dict.fromkeys(group.partitions, 2**62)) == f"Not yet read by {short}."
+    assert unread_words([group], dict.fromkeys(group.partitions, 2**62)) == f"have not been read by {short} yet."
 
 
 def test_a_failure_names_its_action_once() -> None:

@@ -159,7 +159,7 @@ def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
     with serve(*arguments) as process:
         _, err = process.communicate(timeout=60)
     assert process.returncode == 1
-    assert "uses 3 log directories per node, which cannot be reduced to 1." in err
+    assert "uses 3 log directories per node. You cannot reduce this number to 1." in err
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such signals")

@@ -97,7 +97,7 @@ def test_pages_contain_each_request_once(lab):
         ("/v1/commands/kill", b'{"\xff": 1}', 400, "not a valid JSON object"),
         pytest.param("/v1/commands/kill", b'{"a":' * 100_000, 400, "not a valid JSON object", id="nested"),
         pytest.param("/v1/commands/kill", b" " * (BODY_BYTES_MAX + 1), 413, "exceeds", id="large"),
-        ("/v1/commands/power_loss", {"node_id": 1, "torn_tail": -1}, 400, "0 or more bytes"),
+        ("/v1/commands/power_loss", {"node_id": 1, "torn_tail": -1}, 400, "non-negative number of bytes"),
         ("/v1/seed", {"topic": "missing", "values": ["a"]}, 409, "does not exist"),
         ("/v1/commands/heal?a=1", {}, 400, "in the body"),
         ("/v1/commands/kil", {}, 404, "Did you mean POST /v1/commands/kill?"),

@@ -53,7 +53,7 @@ def entry(lab):
         ("findings --app shop", 2, "NAME=VALUE"),
         ("rules extra", 2, "Usage: rules"),
         ("delay clients 1 -5", 2, "0 ms or more"),
-        ("lose clients 1 2", 2, "from 0 to 1"),
+        ("lose clients 1 2", 2, "between 0 and 1"),
         ("slow clients 1 -1", 2, "at least 1 byte"),
         ("--help", 0, "Cluster to control"),
         ("kill --help", 0, "kafkalab ctl kill NODE"),

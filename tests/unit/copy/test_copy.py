@@ -1,6 +1,7 @@
 """Tests for copying between two real clusters. librdkafka reads both sides."""
 
 import json
+import re
 import threading
 from bisect import bisect_left
 from contextlib import closing, contextmanager
@@ -105,7 +106,7 @@ def test_records_settings_and_offsets_arrive_and_the_source_is_only_read(pair):
     pair.target.delete_topic("mixed")
     assert not pair.copy("mixed", last=170).problems
     assert contents(read_topic(pair.target.bootstrap_servers, "mixed")) == [entry[-170:] for entry in contents(sent)]
-    assert any("cannot be added, because an earlier run started copying" in note for note in pair.plan("mixed").notes)
+    assert any("older records can no longer be added" in note for note in pair.plan("mixed").notes)
 
 
 def test_copy_since_a_time_starts_mid_batch_and_a_second_run_is_incremental(pair):
@@ -150,7 +151,7 @@ def test_a_copy_that_dies_around_a_batch_continues_exactly(pair, monkeypatch, mo
     pair.add(topic, [-1], client=pair.there)
     report = pair.copy(topic)
     assert (report.arrived, report.equal) == ({topic: 100}, {topic: 100 - gone})
-    assert [f"still exist on the source ({gone} deleted)" in problem for problem in report.problems] == ([True] if gone else [])
+    assert [f"deleted from the target ({gone} in total)" in problem for problem in report.problems] == ([True] if gone else [])
     assert report.differences == [f"{topic}-0: the target also has records that were not written by this copy operation (up to 1)."]
     assert [number for number in pair.numbers(topic) if number >= 0] == list(range(gone, 100))
 
@@ -202,7 +203,7 @@ def test_an_existing_topic_is_only_appended_to_when_told(pair):
     refused = run(pair, "-t", "shared", "--records", "--yes")
     assert (
         refused.exit_code == 1
-        and "shared already has records on the target (up to 1)" in refused.stdout
+        and "shared already has up to 1 records on the target" in refused.stdout
         and "retention.ms=3600000" in refused.stdout
     )
     assert "leave the existing topic unchanged" in run(pair, "-t", "shared", "--yes").stdout and pair.numbers("shared") == [-1]
@@ -261,7 +262,7 @@ def test_records_that_the_source_deletes_meanwhile_are_reported(pair):
     pair.source.delete_topic("shrinks")
     pair.numbered("shrinks", 40)
     assert "deleted and recreated" in run_copy(plan).problems[0]
-    with pytest.raises(CopyError, match="already has records on the target"):
+    with pytest.raises(CopyError, match=r"already has up to \d+ records on the target"):
         pair.copy("shrinks")
 
 
@@ -360,7 +361,7 @@ def test_the_former_names_of_the_options_still_work(pair):
     assert [topic.ranges for topic in plan.topics] == [{TopicPartition("former", 0): range(1)}]
 
 
-@pytest.mark.parametrize(("metadata", "problem"), [('{"format": 2}', "a newer version of KafkaLab"), ("", "would be duplicated")])
+@pytest.mark.parametrize(("metadata", "problem"), [('{"format": 2}', "a newer version of KafkaLab"), ("", "would create duplicates")])
 def test_an_unreadable_bookmark_in_one_partition_never_duplicates_records(pair, metadata, problem):
     topic = f"unreadable-{len(metadata)}"
     pair.source.create_topic(topic, 2, 1)
@@ -381,7 +382,7 @@ def test_after_the_bookmarks_expire_only_newer_records_can_be_appended(pair):
     pair.target.delete_group(plan.bookmark_group)
     pair.add("expired", [10, 11])
     for last in (12, 3):
-        with pytest.raises(CopyError, match=r"up to 6.*would be duplicated"):
+        with pytest.raises(CopyError, match=r"up to 6.*would create duplicates"):
             pair.copy("expired", into_existing=True, last=last)
     report = pair.copy("expired", into_existing=True, since_ms=NOW_MS + 10)
     assert not report.problems and "source and target differ" in report.verdict
@@ -402,7 +403,7 @@ def test_a_key_whose_tombstone_was_cleaned_between_runs_is_reported(pair):
 
     wait_for(is_cleaned, "the tombstone is cleaned")
     (problem,) = pair.copy("erased").problems
-    assert "keys that have been deleted from the source still exist on the target (1, for example '3')" in problem
+    assert "keys such as '3' were deleted from the source (1 in total) but still exist on the target" in problem
     write_first(pair.there, "erased", tombstone)
     assert not pair.copy("erased").problems
 
@@ -413,12 +414,12 @@ def test_a_copy_is_not_complete_while_one_side_has_more(pair, policy, noun):
     pair.numbered(topic, 5, cleanup_policy=policy)
     plan = pair.plan(topic)
     pair.add(topic, [5])
-    assert "newer records (up to 1)" in run_copy(plan).differences[0]
+    assert "up to 1 newer records" in run_copy(plan).differences[0]
     delete_records(pair.here, {TopicPartition(topic, 0): 2})
     report = pair.copy(topic)
-    assert not report.problems and f"{noun} that have been deleted from the source still exist on the target (2" in report.differences[0]
+    assert not report.problems and re.search(rf"{noun} .*were deleted from the source \((count: 2|2 in total)\)", report.differences[0])
     delete_records(pair.there, {TopicPartition(topic, 0): 3})
-    assert f"{noun} that still exist on the source (1 deleted" in pair.copy(topic).problems[0]
+    assert re.search(rf"{noun} .*were deleted from the target \(1 in total\)", pair.copy(topic).problems[0])
 
 
 def test_temporary_configs_are_restored_after_a_failure_and_after_a_kill(pair, monkeypatch):
@@ -496,7 +497,7 @@ def test_service_topics_are_copied_only_when_named(pair):
     assert service_topics({*services, "order-status", "order-configs", "_drafts", "connect-test"}) == services
     pair.numbered("_schemas", 0)
     plan = pair.plan("*schemas")
-    assert not plan.topics and plan.notes[0].endswith("specify their exact names: _schemas")
+    assert not plan.topics and plan.notes[0].endswith(": _schemas. To copy them, specify their exact names.")
     assert [topic.name for topic in pair.plan("_schemas").topics] == ["_schemas"]
 
 
@@ -549,7 +550,7 @@ def test_an_overlap_is_found_although_the_target_replaced_the_timestamps(pair):
     pair.target.create_topic("restamped", 1, 1, config={"message.timestamp.type": "LogAppendTime"})
     pair.add("restamped", range(4, 8), client=pair.there)
     for last in (10, 3):
-        with pytest.raises(CopyError, match="would be duplicated"):
+        with pytest.raises(CopyError, match="would create duplicates"):
             pair.copy("restamped", into_existing=True, last=last)
     assert not pair.copy("restamped", into_existing=True, last=2).problems
     assert pair.numbers("restamped") == list(range(4, 10))

@@ -103,9 +103,7 @@ def test_schemas_can_be_added_after_the_records(source, target, plan):
     assert target.request("GET", f"/schemas/guids/{guid}")["id"] == schema_id
 
 
-@pytest.mark.parametrize(
-    ("topic", "reason"), [("id", "for another schema"), ("history", "version 1 on the target"), ("frozen", "read-only")]
-)
+@pytest.mark.parametrize(("topic", "reason"), [("id", "for another schema"), ("history", "version 1 differs"), ("frozen", "read-only")])
 def test_a_conflict_is_a_problem_of_the_plan(source, target, plan, topic, reason):
     schema_id = source.register(f"{topic}-value", "int", version=2)
     source.write(topic, schema_id.to_bytes(5) + b"\0")
@@ -138,7 +136,7 @@ def test_a_differently_formatted_schema_is_not_a_conflict(source, target, plan):
     source.write("same", schema_id.to_bytes(5) + b'""', (7).to_bytes(5))
     planned = plan("same")
     assert (planned.schemas, planned.problems) == ([], [])
-    assert planned.differences[0].endswith("such as 7.")
+    assert planned.differences[0].endswith("(such as 7)")
 
 
 def test_integers_are_not_mistaken_for_schema_ids(source, target, plan):

@@ -133,7 +133,7 @@ def test_invalid_faults_are_rejected(host: ClusterHost) -> None:
         (lambda: host.fill_disk(1, free_bytes=-1), "free bytes must be 0 or more"),
         (lambda: host.reset_offsets("billing", seconds_ago=float("nan")), "a number of seconds"),
         (lambda: host.reset_offsets("billing", seconds_ago=10**400), "cannot exceed one million years"),
-        (lambda: host.lose(1, 2, 1.5), "from 0 to 1"),
+        (lambda: host.lose(1, 2, 1.5), "between 0 and 1"),
         (lambda: host.slow(1, 2, -5), "at least 1 byte per second"),
         (lambda: host.heal(77), "Node 77 does not exist"),
         (lambda: host.jump_clock(9, 1), "Node 9 does not exist"),

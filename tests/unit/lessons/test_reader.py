@@ -59,7 +59,7 @@ def test_curly_quotation_marks_and_dashes_can_be_in_a_value(tmp_path):
         ("# A broker dies", "A broker dies", "must start with a title"),
         ("## Your turn", "### Your turn", "followed by a heading"),
         ("## Your turn {#task}", "## Your turn {#kill}", "Another step has the id 'kill'"),
-        ("## Your turn", "## Restart {old}", "must not contain live values"),
+        ("## Your turn", "## Restart {old}", "cannot contain live values"),
         ("brokers: 3", "brokres: 3", "Did you mean 'brokers'"),
         ("brokers: 3", "brokers: 300", "from 1 to 9"),
         ("brokers: 3", "brokers 3", "KEY: VALUE"),
@@ -181,7 +181,7 @@ def test_a_translation_supplies_text_and_shares_the_commands(tmp_path):
     [
         ("{#kill}", "{#kil}", ":9: 'kil' is not valid here. Did you mean 'kill'?"),
         ("## 과제 {#task}", "", ":1: A translation must have the same steps"),
-        ("Hint: 힌트", "", ":5: The number of 'Hint:' entries differs: 1 in the lesson, 0 in the translation"),
+        ("Hint: 힌트", "", ":5: The translation must have the same number of 'Hint:' entries as the original lesson (expected 1, found 0)"),
         ("[ ] 가\n- [x]", "[x] 가\n- [ ]", ":13: The translation and the original lesson mark different answers"),
         ("{old}", "{olt}", ":11: 'olt' is not valid here"),
         ("소개", "~~~\nbrokers: 1\n~~~", ":3: A translation must contain only text"),

@@ -110,7 +110,10 @@ class CommitsEachRecord(ClientDiagnosis):
 
     kind = "commits-each-record"
     title = translatable("Commits after every record")
-    advice = translatable("Each commit is a replicated write. Commit once per poll, or enable auto-commit (see {setting}).")
+    advice = translatable(
+        "Commits are expensive because each one is written to a log and replicated. Commit once per poll, or enable auto-commit "
+        "(see {setting})."
+    )
     setting = "enable.auto.commit"
     severity = "hint"
     apis = (ApiKey.FETCH, ApiKey.OFFSET_COMMIT)
@@ -167,12 +170,15 @@ class CommitsEachRecord(ClientDiagnosis):
         if self.cluster.library(seen.client) == KAFKA_GO:
             is_slowed = run.waited_ms >= self.KAFKA_GO_WAITING_SHARE_MIN * (seen.at_ms - run.first_ms)
             is_excessive = is_slowed and run.commits >= self.KAFKA_GO_COMMITS_MIN
-            advice = translatable("The reader waits for each commit. Set {setting} to commit periodically in the background.")
+            advice = translatable(
+                "The kafka-go reader blocks until each commit completes. Set {setting} so that it commits periodically in the "
+                "background instead."
+            )
         if is_excessive:
             group = seen.row.groups[0]
-            text = translatable("{client} committed {count} times in {span} for group {group}, advancing by one record each time.").format(
-                client=seen.client, count=run.commits, span=seconds(seen.at_ms - run.first_ms), group=group
-            )
+            text = translatable(
+                "{client} committed offsets for group {group} {count} times in {span}. Each commit advanced the offset by only one record."
+            ).format(client=seen.client, count=run.commits, span=seconds(seen.at_ms - run.first_ms), group=group)
             self.report(seen.client, text, subject=group, group=group, proof=[seen.id], advice=advice)
 
 

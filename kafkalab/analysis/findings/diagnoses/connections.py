@@ -339,7 +339,7 @@ class ThrottledClient(ClientDiagnosis):
         burst = self._bursts.add((seen.client, quota), seen, self.WINDOW_MS)
         longest_ms = burst.sums["longest"] = max(burst.sums["longest"], throttle_ms)
         text = translatable(
-            "Broker {node} throttled {client} for up to {longest:,} ms at a time. Throttled requests within {span}: {count:,}."
+            "Broker {node} throttled {client}. The longest delay was {longest:,} ms. Number of requests throttled in {span}: {count:,}."
         )
         text = text.format(node=seen.row.node_id, client=seen.client, longest=longest_ms, span=burst.span, count=burst.count)
         if (

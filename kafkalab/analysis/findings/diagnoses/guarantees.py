@@ -86,7 +86,7 @@ class OrderingAtRisk(ClientDiagnosis):
 
     kind = "ordering-at-risk"
     title = translatable("Ordering at risk")
-    advice = translatable("Configure {setting} to wait for acknowledgments, so that records are written in the order they were sent.")
+    advice = translatable("Set {setting} so that the producer waits for acknowledgments. This keeps records in the order they were sent.")
     setting = "acks"
     severity = "hint"
     explains = ("tiny-batches",)

@@ -42,8 +42,9 @@ class SlowFetch(ClientDiagnosis):
             held_ms = min(row.timing.waiting_ms, seen.at_ms + row.latency_ms - first.max_timestamp)
             if first.max_timestamp >= 0 and held_ms >= DELAY_MS_MIN and first.size_bytes < seen.request.min_bytes:
                 text = translatable(
-                    "Records from {topic} reached {client} up to {span} late. The consumer asks the broker to hold each fetch until "
-                    "{size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting})."
+                    "Records from {topic} reached {client} with a delay of up to {span}. The consumer's configs tell the broker to "
+                    "wait until {size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting}) before responding to a"
+                    " fetch."
                 ).format(
                     topic=part.topic,
                     client=seen.client,
@@ -122,7 +123,9 @@ class SlowSend(ClientDiagnosis):
         pauses_ms.append(seen.at_ms - sender.free_ms)
         shortest_ms, longest_ms = self.KAFKA_GO_PAUSE_MS
         if len(pauses_ms) == pauses_ms.maxlen and shortest_ms <= median(pauses_ms) and shortest_ms - 1 <= min(pauses_ms) <= longest_ms:
-            text = translatable("{client} sends one record per second. Each write probably waits for the default {setting} of 1 s.")
+            text = translatable(
+                "{client} sends only one record per second. Each write is probably delayed by {setting}, which defaults to 1 s."
+            )
             advice = translatable("Lower {setting}, or pass multiple records in each write call.")
             text = text.format(client=seen.client, setting=self.spelled(seen.client))
             self.report(seen.client, text, topic=seen.row.topics[0], advice=advice, proof=[seen.id])

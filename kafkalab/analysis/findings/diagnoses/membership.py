@@ -237,7 +237,10 @@ class MissedHeartbeats(_Removal):
                 severity="warning" if is_connected and is_calm else "hint",
                 advice=advice
                 if is_calm
-                else translatable("This happened after a cluster fault. Increase {setting} to tolerate such outages."),
+                else translatable(
+                    "This problem occurred after a fault in the cluster. Increase {setting} so that the consumer stays in its "
+                    "group during such outages."
+                ),
                 setting=None if member.is_classic else f"group.{member.protocol}.session.timeout.ms",
             )
 
@@ -245,7 +248,9 @@ class MissedHeartbeats(_Removal):
         """Report a member that stopped sending requests when a rebalance started. This suggests a problem in its rebalance handling rather
         than a timeout.
         """
-        text = translatable("{client} stopped sending heartbeats when it was told to rejoin group {group}, and was removed from the group.")
+        text = translatable(
+            "{client} was removed from group {group} because it stopped sending heartbeats after the coordinator asked it to rejoin."
+        )
         if self.cluster.library(member.client) == SARAMA:
             advice = translatable("Consume() returns at every rebalance. Call it in a loop so that the consumer rejoins the group.")
         else:

@@ -72,8 +72,8 @@ class ClientPerTask(ClientDiagnosis):
             burst.sums["connections"] += 1
             if burst.sums["connections"] >= self.CONNECTIONS_MIN:
                 text = translatable(
-                    "{client} opened {count} connections in a row within {span} to send {api} requests. It probably creates a client for "
-                    "each task. Earlier connections still open: {open}."
+                    "{client} opened {count} connections, one after another, within {span} to send {api} requests. The application "
+                    "probably creates a new client for each task. Earlier connections that are still open: {open}."
                 ).format(
                     client=row.application,
                     api=row.api,
@@ -100,7 +100,9 @@ class WaitsForEachRecord(ClientDiagnosis):
 
     kind = "waits-for-each-record"
     title = translatable("Synchronous sends")
-    advice = translatable("If throughput matters, send many records before you flush or wait for their results, so that they are batched.")
+    advice = translatable(
+        "For higher throughput, send many records before you flush or wait for the results. This lets the producer batch the records."
+    )
     severity = "hint"
     explained_by = ("tiny-batches", "producer-per-record", "client-per-task", "throttled")
     apis = (ApiKey.PRODUCE,)
@@ -155,7 +157,7 @@ class BusyFetching(ClientDiagnosis):
             return
         burst = self._bursts.add(seen.connection, seen, self.WINDOW_MS)
         if burst.count >= self.FETCHES_MIN:
-            text = translatable("{client} sent {count:,} Fetch requests within {span} that returned no records.")
+            text = translatable("{client} sent {count:,} Fetch requests within {span}, and none of them returned any records.")
             text = text.format(client=seen.client, count=burst.count, span=burst.span)
             self.report(seen.client, text, proof=[burst.first, seen.id], setting=None if request.min_bytes > 0 else "fetch.min.bytes")
 

@@ -205,7 +205,7 @@ class DuplicatesByRetry(ClientDiagnosis):
             return
         totals = self._totals.setdefault((client, part.topic), Counter())
         totals[first.is_certain and retry.is_certain] += count
-        text = translatable("{client} received no acknowledgment for records sent to {partition} and retried them without idempotence.")
+        text = translatable("{client} sent records to {partition}, received no acknowledgment, and resent them with idempotence disabled.")
         text = joined(
             (
                 text.format(client=client, partition=part),
@@ -278,7 +278,7 @@ class AcksAllOnOneReplica(ClientDiagnosis):
         names = sorted(self._topics)
         text = translatable(
             "min.insync.replicas is 1 for {topics}. If the followers fail, acks=all writes will succeed even though only the leader "
-            "has stored them."
+            "has stored the records."
         ).format(topics=listed(names))
         example = next(filter(None, reversed(self._topics.values())), "")
         self.report(CLUSTER, joined((text, example), " "), topic=names[0] if len(names) == 1 else "", proof=proof)
@@ -317,8 +317,8 @@ class FencedByOtherProducer(ClientDiagnosis):
             producer_id, epoch = _producer_of(seen)
             if producer_id == twin.producer_id and epoch < twin.epoch:
                 text = translatable(
-                    "{client} (epoch {epoch}) received {error} because another producer ({twin}) started with the same "
-                    "transactional id, {name}, and was assigned epoch {newer}."
+                    "{client} received {error} because another producer ({twin}) started with the same transactional id, {name}. This"
+                    " bumped the producer epoch from {epoch} to {newer}."
                 ).format(client=seen.client, error=row.error, epoch=epoch, twin=twin.client, name=name, newer=twin.epoch)
                 self.report(seen.client, text, subject=name, proof=[twin.request, seen.id])
         # Only a request without a producer id indicates a new producer. An existing producer includes its id when it bumps its own epoch.

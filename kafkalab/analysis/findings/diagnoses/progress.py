@@ -155,7 +155,8 @@ class QuitsAfterBatch(_ProgressDiagnosis):
     kind = "quits-after-batch"
     title = translatable("Stopped after fetching a batch")
     advice = translatable(
-        "Check the consumer's log for an error. If it stopped on purpose, commit its offsets and close it before exiting."
+        "Check the consumer's log for an error. If the consumer was meant to stop, commit its offsets and close it before the "
+        "application exits."
     )
     explains = ("never-commits",)
     explained_by = (*REJECTIONS, "max-poll-interval", "missed-heartbeats", "same-instance-id", "same-offset", "no-progress")
@@ -182,7 +183,7 @@ class QuitsAfterBatch(_ProgressDiagnosis):
         offset, odd = _resume_offset(progress), inspection.odd
         has_advanced = any(other.committed > other.first_offset >= 0 for other in reading.partitions.values())
         text = translatable(
-            "{client} stopped right after it received the record at offset {offset} of {partition}, without committing the offset."
+            "{client} received the record at offset {offset} of {partition}, then immediately stopped without committing the offset."
         ).format(client=client_key(progress.client), offset=offset, partition=f"{reading.topic}-{progress.partition}")
         if odd is not None and (odd.offset == offset or not has_advanced):
             self._report(reading, progress, joined((text, odd.description), " "), _HANDLE_BAD_RECORDS, is_warning=odd.offset == offset)
@@ -254,7 +255,8 @@ class CommitsPastEnd(_ProgressDiagnosis):
     kind = "commits-past-end"
     title = translatable("Committed offset beyond log end")
     advice = translatable(
-        "On its next run, the consumer will skip records or reset its offset. For each partition, commit the last processed offset + 1."
+        "On its next run, the consumer will skip records or reset its offset. To avoid this, commit the last processed offset + 1 for"
+        " each partition."
     )
     explains = ("lag-at-exit",)
 
@@ -318,7 +320,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
     def _examine(self, reading: Reading, repeated: list[Progress]) -> None:
         progress, inspection = self._main_suspect(reading, repeated)
         text = translatable(
-            "{client} started reading {partition} from offset {offset} and received the same records {count} times in a row."
+            "{client} started reading {partition} from offset {offset} on {count} consecutive attempts and received the same records "
+            "each time."
         )
         text = text.format(
             client=client_key(progress.client),
@@ -329,7 +332,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
         advice = None
         if progress.ignores_commits:
             advice = translatable(
-                "The group's committed offset is ahead of this position. Do not seek at startup unless you want to reprocess records."
+                "The consumer starts reading at an offset lower than the group's committed offset. Do not seek at startup unless you "
+                "want to reprocess records."
             )
         elif inspection.odd is not None:
             text, advice = joined((text, inspection.odd.description), " "), _HANDLE_BAD_RECORDS

@@ -78,8 +78,8 @@ class OpenTransaction(ClientDiagnosis):
             self.resolve(client, place)
             return
         text = translatable(
-            "{client} is blocked at offset {offset} of {partition} (end offset {end}). It reads only committed records, and "
-            "transaction {transaction} has been open for {span} (timeout: {timeout})."
+            "{client} is blocked at offset {offset} of {partition} (end offset {end}). It reads only committed records, so it is "
+            "waiting for transaction {transaction} to end. The transaction has been open for {span} (timeout: {timeout})."
         ).format(
             client=client,
             offset=replica.last_stable_offset,
@@ -164,8 +164,8 @@ class BeganAtEnd(ClientDiagnosis):
         skipped = self._skipped.setdefault((client, start.group, topic), {})
         skipped[partition] = start.end_offset - replica.log_start_offset
         text = translatable(
-            "{client} found no committed offset for group {group} and started at the end of {topic}, probably because of "
-            "{setting}. Offsets skipped: {count}."
+            "{client} found no committed offset for group {group}, so it started reading at the end of {topic}. This is probably due "
+            "to {setting}. Number of offsets skipped: {count}."
         ).format(client=client, group=start.group, topic=topic, setting=self.spelled(client), count=sum(skipped.values()))
         self.report(client, text, subject=f"{start.group} {topic}", group=start.group, topic=topic, proof=[*start.proof, fetch.id])
 
@@ -229,8 +229,8 @@ class OffsetOutOfRange(ClientDiagnosis):
     title = translatable("Offset out of range")
     explains = ("OFFSET_OUT_OF_RANGE",)
     advice = translatable(
-        "{setting} determines where the consumer resumes. The records may have been deleted by retention, or the topic may have been "
-        "recreated."
+        "The records may have been deleted by retention, or the topic may have been recreated. Use {setting} to choose where the "
+        "consumer resumes."
     )
     setting = "auto.offset.reset"
     apis = (ApiKey.FETCH,)

@@ -321,8 +321,10 @@ class TopicByTypo(ClientDiagnosis):
     """Detects a topic that was auto-created by a Metadata request and whose name closely resembles an existing topic's name."""
 
     kind = "topic-by-typo"
-    title = translatable("Topic auto-created from a typo")
-    advice = translatable("Correct the name and delete the topic. To get an error instead of a new topic, disable {setting}.")
+    title = translatable("Misspelled topic was auto-created")
+    advice = translatable(
+        "Correct the topic name in the client and delete the misspelled topic. To make such typos fail with an error, disable {setting}."
+    )
     setting = "auto.create.topics.enable"
     apis = (ApiKey.METADATA, ApiKey.CREATE_TOPICS)
     CREATION_MS_MAX: Final = 10_000
@@ -357,8 +359,8 @@ class TopicByTypo(ClientDiagnosis):
             if near is None:
                 continue
             text = translatable(
-                "{client} requested topic {topic}, which was created automatically. Topic {near} already existed, so one of the "
-                "names is probably a typo."
+                "Topic {topic} was created automatically when {client} requested it. A topic with a similar name, {near}, already "
+                "existed, so one of the names is probably a typo."
             ).format(client=asked.client, topic=topic, near=near)
             self._near[topic] = near
             is_used = any(

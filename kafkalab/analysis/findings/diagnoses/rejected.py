@@ -101,8 +101,8 @@ class RejectedRequest(ClientDiagnosis):
         if latest.is_from_non_member:
             setting = "group.id"
             advice = translatable(
-                "Only members can commit offsets for a non-empty group. If the consumer assigns partitions manually, give it its own "
-                "{setting}. To reset offsets, stop the members first."
+                "While a group has members, only they can commit its offsets. If the consumer assigns partitions manually, give it "
+                "its own {setting}. To reset offsets, stop the members first."
             )
         self.report(
             latest.client,

@@ -81,7 +81,7 @@ class RejectedSchema(ClientDiagnosis):
         client, advice = _requester(self.cluster, event), None
         text = translatable("{client} could not register a schema for {subject}.")
         if event.direction:
-            text = translatable("{client} could not register a schema for {subject} because it is not {direction} compatible.")
+            text = translatable("{client} could not register a schema for {subject} because the schema is not {direction} compatible.")
             advice = translatable(
                 "Make the change compatible, or write to a new topic. If the change is intentional and all consumers can handle it, "
                 "change the subject's compatibility level."
@@ -111,7 +111,7 @@ class UnknownSchemaId(ClientDiagnosis):
     title = translatable("Unknown schema ID")
     advice = translatable(
         "Consumers cannot deserialize these records. Check that producers and consumers use the same schema registry, and that the "
-        "schema was not deleted. Restart any producer that has cached IDs from an earlier registry."
+        "schema was not deleted. If the registry was replaced, restart the producers to clear their cached schema IDs."
     )
     apis = (ApiKey.PRODUCE,)
     events = (SchemaNotFound,)
@@ -168,7 +168,7 @@ class RecordWithoutSchema(ClientDiagnosis):
     kind = "record-without-schema"
     title = translatable("Record without a schema")
     advice = translatable(
-        "Consumers that use the registry cannot deserialize this record and report a magic byte error. Produce records with the "
+        "Consumers that use the registry fail with a magic byte error when they deserialize this record. Produce records with the "
         "registry's Avro, Protobuf or JSON Schema serializer."
     )
     apis = (ApiKey.PRODUCE,)
@@ -184,9 +184,15 @@ class RecordWithoutSchema(ClientDiagnosis):
                 plain = (record for record in written.records if self._is_plain(record, part))
                 if not catalog.versions(subject) or (record := next(plain, None)) is None:
                     continue
-                text = translatable("{client} wrote a value without a schema ID to {place}, but the subject {subject} has a schema.")
+                text = translatable(
+                    "{client} wrote a record to {place}. Its value has no schema ID, although a schema is registered under the "
+                    "subject {subject}."
+                )
                 if part == "key":
-                    text = translatable("{client} wrote a key without a schema ID to {place}, but the subject {subject} has a schema.")
+                    text = translatable(
+                        "{client} wrote a record to {place}. Its key has no schema ID, although a schema is registered under the "
+                        "subject {subject}."
+                    )
                 text = text.format(client=seen.client, place=written.place(record), subject=subject)
                 self.report(seen.client, text, subject=subject, topic=written.topic, proof=[seen.id])
 

@@ -54,8 +54,8 @@ class PoisonRecord(_FailedDeliveryDiagnosis):
             )
             if setback.cause == "released"
             else translatable(
-                "Group {group} archived offset {offset} of {partition} after {count} deliveries because {client} did not acknowledge "
-                "the record before its session ended."
+                "Group {group} archived the record at offset {offset} of {partition} after {count} delivery attempts. {client} did "
+                "not acknowledge the record before the share session ended."
             )
         ).format(group=key.group_id, offset=setback.first_offset, partition=place, count=setback.delivery_count, client=client)
         if level.dead_letter_error:
@@ -88,13 +88,13 @@ class LocksExpire(_FailedDeliveryDiagnosis):
         client = self.cluster.client_in(key.group_id, setback.client_id)
         text = (
             translatable(
-                "{client} did not acknowledge {partition} @ {offsets} within the lock duration ({span}), so group {group} archived "
-                "the records."
+                "{client} did not acknowledge the records at offsets {offsets} in {partition} within the lock duration ({span}), so "
+                "group {group} archived them."
             )
             if setback.is_final
             else translatable(
-                "{client} did not acknowledge {partition} @ {offsets} within the lock duration ({span}), so the records will be "
-                "redelivered."
+                "{client} did not acknowledge records in {partition} (offsets: {offsets}) within the lock duration of {span}, so they"
+                " will be redelivered."
             )
         ).format(
             client=client,

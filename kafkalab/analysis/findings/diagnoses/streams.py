@@ -162,7 +162,7 @@ class LongRestore(_StreamThreadDiagnosis):
     """Detects an active task that is not processing records because its state store is still being restored from the changelog."""
 
     kind = "long-restore"
-    title = translatable("State restore blocks processing")
+    title = translatable("Processing blocked by state restoration")
     advice = translatable(
         "Preserve state.dir across restarts. Set {setting} to 1 to keep a standby copy of the state store on another instance."
     )
@@ -182,8 +182,8 @@ class LongRestore(_StreamThreadDiagnosis):
         before = self._since_ms.get(name, {})
         since_ms = self._since_ms[name] = {member_id: before.get(member_id, cluster.now_ms) for member_id in by_member}
         text = translatable(
-            "{client} in application {group} has been restoring {topics} for {span}, with {left} offsets remaining. These tasks are "
-            "blocked until the restore finishes: {tasks}."
+            "{client} in application {group} has been restoring state from {topics} for {span} and is still {left} offsets behind. "
+            "These tasks are blocked until the restore finishes: {tasks}."
         )
         return {
             member.member_id: text.format(

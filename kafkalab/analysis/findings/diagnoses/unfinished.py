@@ -155,7 +155,7 @@ class NeverFetched(_RunDiagnosis):
             text = translatable("{client} exited after {span}, before it had finished joining group {group}.")
         elif instance.apis <= SETUP_APIS and not instance.has_exited and group not in instance.application.assignments:
             # Report only consumers that are still running, because tools create short-lived consumers just to list topics.
-            text = translatable("{client} looked up group {group}, but did not join it within {span}.")
+            text = translatable("{client} looked up the coordinator for group {group}, but did not join the group within {span}.")
         else:
             return
         client = client_key(consumer)
@@ -198,7 +198,7 @@ class UnreadRecords(_RunDiagnosis):
         if skipped and not reading.records:
             text = translatable("{client} started at the end of {topic} and received no records. Offsets skipped: {count:,}.")
             text = text.format(client=client, topic=topic, count=skipped)
-            advice = translatable("To read existing records, seek to the earliest offset, or see {setting}.")
+            advice = translatable("To read existing records, seek to the earliest offset or check the {setting} setting.")
             self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_evidence(consumer))
         elif reading.partitions.keys() == {0} and starts.keys() - {0}:
             # Report the consumer only if the partition it read is partition 0, which is the default in several libraries. Any other
@@ -340,7 +340,7 @@ class NeverLeft(_RunDiagnosis):
                 advice = self.advice
                 if self.cluster.library(client) == JAVA:
                     advice = translatable(
-                        "Call close() in the polling thread before exiting. To stop that thread from another thread, call wakeup()."
+                        "Call close() in the polling thread before exiting. To interrupt polling from another thread, call wakeup()."
                     )
                 self.report(
                     client, text.format(client=client, group=name), subject=name, group=name, advice=advice, proof=[member.heartbeat]

@@ -60,8 +60,8 @@ class NoPartitions(ClientDiagnosis):
                     self.report(client, text, subject=name, group=name, proof=[member.join])
                 else:
                     advice = translatable(
-                        "The assignor assigns partitions separately for each topic. Use {setting} to choose a round-robin or sticky "
-                        "assignor."
+                        "The current assignor distributes each topic's partitions separately. Use {setting} to switch to a "
+                        "round-robin or sticky assignor."
                     )
                     setting = "partition.assignment.strategy"
                     self.report(client, text, subject=name, group=name, proof=[member.join], advice=advice, setting=setting)

@@ -116,7 +116,7 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "controller.socket.timeout.ms": "How long a controller waits for a broker's response.",
         "default.replication.factor": "The default replication factor for new topics, including automatically created topics.",
         "replica.lag.time.max.ms": translatable(
-            "A follower is removed from the ISR if it has not caught up to the leader's log end offset for this long."
+            "How long a follower can go without catching up to the leader's log end offset before it is removed from the ISR."
         ),
         "replica.socket.timeout.ms": "How long a follower waits for the response to a fetch; at least replica.fetch.wait.max.ms.",
         "replica.socket.receive.buffer.bytes": "The receive buffer of followers' connections to leaders.",
@@ -318,8 +318,8 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
             "How long a controller waits for a leader or for votes before it starts an election. Random jitter of up to 100% is added."
         ),
         "controller.quorum.fetch.timeout.ms": translatable(
-            "How long a follower waits for a successful fetch before it becomes a candidate. A leader resigns if a majority of "
-            "voters has not fetched within 1.5 times this timeout."
+            "How long a follower waits for a successful fetch before it becomes a candidate. The leader resigns if it does not "
+            "receive fetch requests from a majority of voters within 1.5 times this timeout."
         ),
         "controller.quorum.election.backoff.max.ms": "The longest wait after a lost election before the next one.",
         "controller.quorum.append.linger.ms": "How long the active controller collects records into one write.",

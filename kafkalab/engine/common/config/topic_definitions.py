@@ -73,7 +73,8 @@ TOPIC_DEFINITIONS: Final = (
         "86400000",
         Range(0),
         doc=translatable(
-            "How long tombstones are kept in a compacted topic, so that a consumer reading from the start sees the deletions."
+            "How long a compacted topic keeps tombstones. Consumers that read from the beginning need the tombstones to see which "
+            "keys were deleted."
         ),
     ),
     _define(
@@ -94,7 +95,10 @@ TOPIC_DEFINITIONS: Final = (
         _LONG,
         _LONG_MAX,
         Range(1),
-        doc=translatable("Flush the log to disk after this many records. By default durability comes from replication."),
+        doc=translatable(
+            "The number of records after which the log is flushed to disk. By default, Kafka relies on replication rather than "
+            "flushing for durability."
+        ),
     ),
     _define(
         "flush.ms",
@@ -108,7 +112,9 @@ TOPIC_DEFINITIONS: Final = (
         _LIST,
         "",
         ThrottledReplicas(),
-        doc=translatable("Followers whose replication is throttled: a list of partition:broker, or * for all replicas."),
+        doc=translatable(
+            "The replicas to throttle on the follower side during replication, as a list of partition:broker pairs, or * for all replicas."
+        ),
     ),
     _define(
         "index.interval.bytes",
@@ -187,7 +193,7 @@ TOPIC_DEFINITIONS: Final = (
         _DOUBLE,
         "0.5",
         Range(0, 1),
-        doc=translatable("The minimum ratio of uncompacted bytes to total bytes at which a log can be compacted."),
+        doc=translatable("A log is eligible for compaction once at least this fraction of its bytes is uncompacted."),
     ),
     _define(
         "min.compaction.lag.ms",

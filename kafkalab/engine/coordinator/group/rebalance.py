@@ -547,7 +547,9 @@ class ClassicGroups:
         names = ", ".join(sorted(member_name(group.members[member_id]) for member_id in late))
         for member_id in late:
             self.telemetry.member_gone(
-                group, member_id, translatable("no SyncGroup for {span}").format(span=milliseconds(group.rebalance_timeout_ms))
+                group,
+                member_id,
+                translatable("did not send a SyncGroup request within {span}").format(span=milliseconds(group.rebalance_timeout_ms)),
             )
             group.remove(member_id)
             self._timers.cancel(("session", group.group_id, member_id))

@@ -32,7 +32,9 @@ from kafkalab.engine.log.partition.log import Log
 _log: Final = logging.getLogger(__name__)
 
 _REBUILD: Final = translatable("{error}. Delete this file and restart. The broker will rebuild it.")
-_RESTORE: Final = translatable("{error}. Restore or delete this file and restart. Without it, deleted records may become readable again.")
+_RESTORE: Final = translatable(
+    "{error}. Restore or delete this file, then restart. If you delete the file, previously deleted records may become readable again."
+)
 
 
 class LogCheckpoints:

@@ -24,12 +24,12 @@ _LENGTH_MIN: Final = 14
 """The length of a format 0 message that has no key or value."""
 
 _OLD_FORMAT: Final = translatable(
-    "{path} has records in message format {magic} at byte {position}. KafkaLab reads only format 2, so this replica stays offline "
-    "and its records are unchanged. Use Apache Kafka to read them or to copy them to a new topic."
+    "{path} contains records in message format {magic} at byte {position}. KafkaLab reads only format 2, so this replica will remain "
+    "offline. The records have not been modified. Use Apache Kafka to read them or to copy them to a new topic."
 )
 _UNKNOWN_FORMAT: Final = translatable(
-    "{path} has records in the unknown message format {magic} at byte {position}, so this replica stays offline and its records are "
-    "unchanged. Use the Kafka version that wrote them."
+    "{path} contains an unknown message format ({magic}) at byte {position}, so this replica will remain offline. Its records have "
+    "not been modified. To read them, use the Kafka version that wrote them."
 )
 
 

@@ -132,14 +132,12 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
         _check_external_config(member, report)
         if member.image.is_redpanda:
             text = translatable(
-                "Service {service} runs as a Kafka broker instead of Redpanda. Only the service's addresses and node ID are used."
+                "KafkaLab replaces Redpanda with a Kafka broker for service {service}. Only the service's addresses and node ID are used."
             )
             report.warn(text.format(service=member.service.name))
     if (override := override_file(project.files[0])) and override not in project.files:
         report.warn(
-            translatable("The file {path} was not applied. To apply it, pass the directory that contains it to --compose.").format(
-                path=override
-            )
+            translatable("The override file {path} was not applied. To include it, pass its directory to --compose.").format(path=override)
         )
 
 
@@ -224,7 +222,7 @@ def _with_registry(options: ClusterOptions, service: Service, report: Report) ->
     default_port = REGISTRY_PORT
     if Image.parse(service.image).is_apicurio:
         default_port = APICURIO_PORT
-        text = translatable("{service} serves only Apicurio's Confluent-compatible API, at /apis/ccompat.")
+        text = translatable("Only the Confluent-compatible part of Apicurio's API is available for {service}, at /apis/ccompat.")
         report.warn(text.format(service=service.name))
     port = options.schema_registry_port
     if port is None:
@@ -329,9 +327,10 @@ def _topics(options: ClusterOptions, selection: Selection, report: Report) -> tu
         declared += [(service, text) for address, text in commands if not services_at(address, selection.foreign)]
         if not commands and service in selection.others and Image.parse(service.image).has_broker and script_of(service):
             report.warn(
-                translatable("The container command for {service} is not run. If it creates topics, add them with --topic.").format(
-                    service=service.name
-                )
+                translatable(
+                    "KafkaLab does not run the container command for {service}. If that command creates topics, create them with "
+                    "--topic instead."
+                ).format(service=service.name)
             )
     given, topics = {topic.name for topic in options.topics}, dict[str, NewTopic]()
     for service, text in declared:

@@ -86,9 +86,9 @@ def _is_within_kraft_bounds(key: str, value: str, report: Report) -> bool:
         check_kraft_bounds({key: value})
     except ConfigError as e:
         report.warn(
-            translatable("{key} is left at its default because KRaft mode only accepts values that are valid in Kafka 4. {reason}").format(
-                key=key, reason=e
-            )
+            translatable(
+                "The value for {key} is not valid in Kafka 4, so it cannot be used in KRaft mode. The default is used instead. {reason}"
+            ).format(key=key, reason=e)
         )
         return False
     return True

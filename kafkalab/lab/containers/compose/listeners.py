@@ -203,8 +203,8 @@ def _unavailable_reason(
     has_users = any(key.startswith(prefix) and key.endswith(JAAS_CONFIG) for key in config)
     if listener.protocol.startswith("SASL") and not has_users and "auth.login.config" not in environment.get("KAFKA_OPTS", ""):
         text = translatable(
-            "Listener {listener} cannot be opened, because its JAAS file is in the container. "
-            "To use a local file, set KAFKA_OPTS=-Djava.security.auth.login.config=FILE in your shell."
+            "Listener {listener} cannot be opened because KafkaLab cannot read the JAAS file inside the container. To use a local "
+            "file, set KAFKA_OPTS=-Djava.security.auth.login.config=FILE in your shell."
         )
         return text.format(listener=listener.name)
     return ""

@@ -130,7 +130,8 @@ def select(project: Project, service_name: str | None, report: Report) -> Select
     members = [node for node in nodes if node is first or _peers(node, enabled) & peers]
     if left_out := [node.service for node in nodes if node not in members]:
         text = translatable(
-            "These services belong to another Kafka cluster and are not started: {names}. Select one with --compose-service."
+            "These services are not started because they belong to another Kafka cluster: {names}. To run that cluster, pass one of "
+            "these names to --compose-service."
         )
         report.warn(text.format(names=", ".join(service.name for service in left_out)))
     servers = [service for service in enabled if _is_zookeeper(service)]

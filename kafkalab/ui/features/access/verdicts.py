@@ -22,7 +22,7 @@ _HINTS: Final = {
         "Clients need the Describe permission, and usually Read or Write as well. Read and Write both imply Describe."
     ),
     AclOperation.IDEMPOTENT_WRITE: translatable(
-        "Write permission on any topic also allows this operation. Producers already need that permission."
+        "This operation is also allowed for users with Write permission on at least one topic, which producers need anyway."
     ),
     AclOperation.CLUSTER_ACTION: translatable("Only brokers and controllers need this permission. Add their principal to super.users."),
 }
@@ -71,8 +71,8 @@ class AclVerdict(NamedTuple):
             return text.format(acl=acl_words(self.deciding))
         if self.refusal.cause == "not_loaded":
             return tr(
-                "During startup, a controller only accepts requests from super.users. Add the principal that the brokers and "
-                "controllers use to that config."
+                "During startup, a controller only accepts requests from super users. Add the principal used by the brokers and "
+                "controllers to super.users."
             )
         if self.remedy is None:
             return tr("Cannot suggest an ACL because the name is empty, a wildcard, unprintable or too long.")

@@ -116,7 +116,7 @@ class ConnectionsPage(RosterPage):
             sort=0,
             empty=EmptyState(tr("No open connections.")),
         )
-        self.everything = QCheckBox(tr("Include connections from nodes and the app"))
+        self.everything = QCheckBox(tr("Include connections from cluster nodes and KafkaLab"))
         self.everything.toggled.connect(self.refresh)
         self.panel.head.addWidget(self.everything)
         self._column.addWidget(self.panel)

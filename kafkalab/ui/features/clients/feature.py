@@ -126,7 +126,7 @@ def install(context: WindowContext) -> None:
             order=11,
             on=[CLIENTS],
             shortcut="Ctrl+Shift+B",
-            tip=tr("Addresses for clients on this machine, in containers and elsewhere"),
+            tip=tr("Shows the addresses that clients can use to connect from this machine, a container or another machine"),
         ),
     )
     context.add_inspector_button([LinkKind.CLIENT], "clients.copy_as")

@@ -23,7 +23,9 @@ _NO_PAGE: Final = {
     ),
     "metadata_log": translatable("Brokers do not serve the metadata log to clients."),
     CLIENTS: translatable("The client list is not available for attached clusters. See Groups for consumer group members."),
-    REQUESTS: translatable("Requests cannot be captured on attached clusters. Connect your client to a cluster managed by KafkaLab."),
+    REQUESTS: translatable(
+        "Requests cannot be captured on attached clusters. To capture them, connect your client to a cluster managed by KafkaLab."
+    ),
 }
 _NEED_NODES: Final = (
     "node.",

@@ -35,7 +35,9 @@ class FolderInUseDialog(FormDialog):
         self._usual = Choice.SHOW if can_show else Choice.TRY_AGAIN
         if has_window:
             heading = tr("This cluster is open in another window")
-            advice = tr("Two clusters cannot share a data directory. Switch to that window, or choose another directory for a new cluster.")
+            advice = tr(
+                "Two clusters cannot share a data directory. Switch to the other window, or start a new cluster in a different directory."
+            )
         else:
             heading = tr("Process {pid} is using this cluster's files") if pid else tr("Another process is using this cluster's files")
             advice = tr(

@@ -192,7 +192,11 @@ class StartPage(FormDialog):
         elif row.is_used_elsewhere:
             self._show_error(tr("Another process is using this cluster. Stop the cluster in that process first."))
         elif row.is_missing:
-            self._show_error(tr("{folder} no longer contains a cluster. Reconnect the drive, or delete this entry.").format(folder=folder))
+            self._show_error(
+                tr(
+                    "No cluster was found in {folder}. If it is on a disconnected drive, reconnect the drive. Otherwise, delete this entry."
+                ).format(folder=folder)
+            )
         elif row.problem:
             self._show_error(row.problem)
         else:

@@ -88,8 +88,8 @@ class ConnectHistoryTab(TablePanel[ConnectChange]):
         )
         empty = EmptyState(
             tr(
-                "Changes recorded in Connect's internal topics appear here once a connector has been created and KafkaLab has "
-                "detected those topics."
+                "This list shows the changes that Connect records in its internal topics. It is empty until a connector is created "
+                "and KafkaLab detects those topics."
             )
         )
         widths = (110, 140, 56, 140, 190)

@@ -90,8 +90,8 @@ def of_workers(state: ConnectState) -> Diagnosis | None:
         return None
     if remote := next((worker.url for worker in state.workers if worker.needs_consent), ""):
         cause = tr(
-            "KafkaLab needs your permission to contact this worker. Until you grant it, connectors are read-only, and KafkaLab relies"
-            " on config names alone to detect and mask passwords."
+            "KafkaLab needs your permission to contact this worker. Until you grant it, connectors are read-only, and passwords are "
+            "masked only if KafkaLab can recognize them by their config names."
         )
         action = NoticeAction(tr("Connect to this address"), "connect.call", Link.place(CONNECT), remote)
         return Diagnosis(tr("The worker at {url} is on another machine.").format(url=remote), cause, (action,), Tone.MUTED)

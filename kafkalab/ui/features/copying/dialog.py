@@ -61,7 +61,7 @@ class CopyDialog(FormDialog):
         self.since = self.add_field(tr("Since"), QLineEdit("1 h"))
         self.groups = self.add_field(tr("Group offsets"), QLineEdit(placeholderText=tr("optional: group names, or * for all")))
         self.replicas = self.add_field(tr("Replication factor"), QSpinBox())
-        self.replicas.setSpecialValueText(tr("Same as source, or the target's default if higher"))
+        self.replicas.setSpecialValueText(tr("Source value or target default, whichever is higher"))
         self.config = self.add_field(tr("Set configs"), QLineEdit(placeholderText="retention.ms=-1, cleanup.policy=compact"))
         self.drop_config = self.add_field(tr("Drop configs"), QLineEdit(placeholderText="segment.bytes, flush.*"))
         self.acls = self.add_field("", QCheckBox(tr("Copy ACLs")))

@@ -220,7 +220,7 @@ class FailoverView(TimeView):
         title = (
             tr("Partition leadership, last {span}").format(span=span)
             if self.follows
-            else tr("Partition leadership, {span} ending at {time}").format(span=span, time=format_clock_second(self.right_ms))
+            else tr("Partition leadership in the {span} before {time}").format(span=span, time=format_clock_second(self.right_ms))
         )
         words, is_bad = self._gap_words()
         font = ui_font(semibold=is_bad)
@@ -238,7 +238,7 @@ class FailoverView(TimeView):
         if self._summary_rows:
             links.append((tr("All partitions"), "all"))
         elif self._shows_all:
-            links.append((tr("Affected first"), "affected"))
+            links.append((tr("Show affected first"), "affected"))
         links += [] if self.follows else [(tr("Now"), "now")]
         links += [(tr("Earlier"), "earlier"), (tr("Zoom out"), "wider"), (tr("Zoom in"), "closer")]
         for words, action in links:

@@ -71,7 +71,7 @@ class LeadershipBands:
         """
         self._held.setdefault(fill, []).append(rect)
         long = tr("{count} stalled for {seconds} s") if affected else tr("replication stalled for {seconds} s")
-        short = tr("stalled {seconds} s")
+        short = tr("stalled for {seconds} s")
         seconds = _seconds(length_ms)
         texts = (
             long.format(count=format_count(affected), seconds=seconds),

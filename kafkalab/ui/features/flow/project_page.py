@@ -51,7 +51,9 @@ class ProjectPage(QWidget):
         elif view.filter_text and not view.graph.nodes:
             self.note.set_text(tr("No topic or application matches this filter."))
         else:
-            self.note.set_text(tr("Names omit the prefix {prefix}").format(prefix=view.graph.prefix) if view.graph.prefix else "")
+            self.note.set_text(
+                tr("Names are shown without the prefix {prefix}").format(prefix=view.graph.prefix) if view.graph.prefix else ""
+            )
         self.back.setVisible(view.opened_bundle is not None)
         self.idle.setVisible(view.idle_count > 0)
         self.idle.setText(

@@ -68,7 +68,10 @@ def _diagnose_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> D
                 text = tr("{transaction}, open since {time}, is blocking read_committed consumers of {partition} at offset {offset}.")
             else:
                 since_ms = partition.held_since_ms
-                text = tr("{transaction}, first seen at {time}, is blocking read_committed consumers of {partition} at offset {offset}.")
+                text = tr(
+                    "{transaction} (first seen at {time}) is preventing read_committed consumers from reading {partition} from "
+                    "offset {offset} onward."
+                )
             cause = text.format(
                 transaction=tr("A transaction") if holder is None else holder.transactional_id,
                 partition=partition.topic_partition,

@@ -215,7 +215,7 @@ class OffsetsTab(StageView):
         self._button_row.setVisible(bool(self._reset or self._problem or self._done or not group))
         self._tool_row.setVisible(bool(self.tool_line.words()))
         self.form.setEnabled(not is_waiting and not self._context.is_past)
-        self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset when empty") if members else tr("Reset offsets"))
+        self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset when group is empty") if members else tr("Reset offsets"))
         self.button.setEnabled(is_waiting or (bool(rows) and not locked and not self._is_resetting))
         self.button.setToolTip(visible_lines(locked or tr("Offsets can only be reset when the group has no members.")))
         if self._problem:

@@ -26,5 +26,9 @@ def ask_about_group(context: WindowContext, order: Order) -> None:
         given, topic = asked.values.get("offsets"), asked.values.get("topic")
         offsets = {} if group is None else committed_offsets(group)
         old = {name: offset for name, offset in offsets.items() if (name in given if given else topic in (None, name.rpartition("-")[0]))}
-        effect = trn("Replaces {n} committed offset. Undo restores it.", "Replaces {n} committed offsets. Undo restores them.", len(old))
+        effect = trn(
+            "Replaces {n} committed offset. You can undo this change.",
+            "Replaces {n} committed offsets. You can undo this change.",
+            len(old),
+        )
         confirm(context, asked, tr("Apply"), effect if old else "", undo=call("set_offsets", asked.values["group"], old) if old else None)

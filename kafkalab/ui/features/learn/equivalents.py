@@ -48,7 +48,7 @@ class Equivalents(QWidget):
         self.code.setPlainText("\n".join(map(visible, text.expandtabs(4).split("\n"))))
         is_other = any(self._texts)
         self.code.setPlaceholderText(
-            tr("This step has no equivalent commands in the selected format. Try the other format.")
+            tr("The selected format has no commands for this step. Try the other format.")
             if is_other
             else tr("This step has no commands to run.")
         )

@@ -36,7 +36,7 @@ def install(context: WindowContext) -> None:
         return Shelf(context, key)
 
     def heading() -> Heading:
-        facts = ((tr("lessons: {progress}"), False), (tr("mystery exercises: {progress}"), True))
+        facts = ((tr("lessons: {progress}"), False), (tr("mystery lessons: {progress}"), True))
         return Heading(
             tr("Learn", "the place of the lessons"), [text.format(progress=_progress(course, of_mysteries=kind)) for text, kind in facts]
         )
@@ -107,9 +107,7 @@ def _show_card(context: WindowContext, link: Link) -> None:
 
 def _palette_entries(course: LessonCourse) -> Iterator[PaletteEntry]:
     for entry in (*course.own, *course.of_folder):
-        text, kind = (
-            (tr("Mystery exercise: {title}"), tr("mystery exercise")) if entry.is_mystery else (tr("Lesson: {title}"), tr("lesson"))
-        )
+        text, kind = (tr("Mystery lesson: {title}"), tr("mystery lesson")) if entry.is_mystery else (tr("Lesson: {title}"), tr("lesson"))
         yield PaletteEntry(text.format(title=entry.title), kind, partial(course.start_asked.emit, entry))
 
 

@@ -92,9 +92,7 @@ class Shelf(QWidget):
 
     def _head(self, entries: Sequence[LessonEntry]) -> list[Part]:
         if self._key == MYSTERIES:
-            text = tr(
-                "Each mystery exercise starts a cluster with a hidden fault. Use the symptoms to find the root cause, and then fix it."
-            )
+            text = tr("Each mystery lesson starts a cluster with a hidden fault. Use the symptoms to find the root cause, and then fix it.")
         else:
             text = tr("Each lesson starts its own small cluster. Your cluster and its clients keep running.")
         row = hbox((label(text, "muted", wrap=True), 1), spacing=8)

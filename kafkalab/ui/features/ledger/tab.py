@@ -100,7 +100,11 @@ class LedgerTab(StageView):
             tile.setChecked(kind == self._kind)
         nothing = tr("No records in the “{count}” category.").format(count=tr(COUNTS[self._kind].name)) if self._kind else ""
         self._empty.set_sentence(
-            nothing or tr("No records were lost, duplicated, reordered or skipped. Affected records appear here with the cause.")
+            nothing
+            or tr(
+                "No records were lost, duplicated, reordered or skipped. If that happens, this tab lists the affected records and"
+                " the cause."
+            )
         )
         self.panel.set_rows([] if scope is None else self._context.cluster.ledger.entries(scope, self._kind))
         self._show_entry(self.panel.current)

@@ -56,8 +56,8 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
         *(f"{fact.label}: {fact.value}" for fact in session_facts(model, node, model.now_ms)),
         logs_words(node.logs) if node.logs is not None else "",
         trn(
-            "{n} replica: {count} as leader, {total} in sync",
-            "{n} replicas: {count} as leader, {total} in sync",
+            "{n} replica: leader for {count}, {total} in sync",
+            "{n} replicas: leader for {count}, {total} in sync",
             node.hosts,
             count=format_count(node.leads),
             total=format_count(node.in_sync),

@@ -289,7 +289,7 @@ class Tour(QDockWidget):
             "appends the record, and the followers on other brokers copy it."
         )
         if (followed := self._flow.followed) is None:
-            return TourWords(tr("Follow a record"), text, remark=tr("Send a record or click one to follow it."))
+            return TourWords(tr("Follow a record"), text, remark=tr("To follow a record, send a new one or click an existing one."))
         remark = tr(
             "The outlined record is at offset {offset} of partition {partition}. Each step of its path through the cluster is listed below "
             "the diagram."
@@ -320,8 +320,8 @@ class Tour(QDockWidget):
         )
         if broker.node_id == self._leader_id():
             text = tr(
-                "The leader of this record's partition is {node}. Kill it to simulate a crash, and watch the star (★) and the arrows. "
-                "The tour restarts the broker afterward."
+                "The leader of this record's partition is {node}. Kill that broker to simulate a crash, and watch the leader marker "
+                "(★) and the arrows. The tour restarts the broker afterward."
             )
         is_asked = any(command.name == "kill" for command in gateway.under_way)
         button = "" if is_asked else tr("Kill {node}").format(node=broker.name)
@@ -356,6 +356,6 @@ class Tour(QDockWidget):
         remark = (
             tr("The broker's session expires in about {seconds} s ({setting}).")
             if left_s > 0
-            else tr("The broker's session expires after {setting}.")
+            else tr("The broker's session expires when {setting} has elapsed.")
         )
         return TourWords(tr("The broker is down"), text, remark=remark.format(seconds=left_s, setting=SESSION_TIMEOUT))

@@ -101,7 +101,7 @@ class MigrationOutline:
             return (
                 tr("ZooKeeper no longer receives metadata updates.")
                 if self._modes.ensemble
-                else tr("Stopped. Its files are still in the cluster's data directory.")
+                else tr("ZooKeeper is stopped. Its files are still in the cluster's data directory.")
             )
         if not self.is_copied:
             return tr("Stores the metadata. One of the brokers acts as the controller.")

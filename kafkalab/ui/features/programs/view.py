@@ -107,7 +107,8 @@ class ProgramsView(StageView):
             Column(tr("Avg. batch size"), lambda program: batch_words(program.history), mono=True, tip=tr("Records per batch")),
         ]
         sentence = tr(
-            "Add real producers and consumers to watch their buffers and batches or simulate crashes. You can also start from an example."
+            "Add real producers and consumers, or start from an example. You can then watch their buffers and batches, and simulate "
+            "crashes."
         )
         empty = EmptyState(sentence, registry["programs.preset.keys"])
         panel = TablePanel(

@@ -86,20 +86,22 @@ def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
 def _crash_text(program: ProgramStatus) -> str:
     if program.spec.kind == "producer":
         return trn(
-            "The client last reported {n} buffered record. Records that had not reached a broker are lost.",
-            "The client last reported {n} buffered records. Records that had not reached a broker are lost.",
+            "At its last report, the client had {n} record in its buffer. Any records that had not reached a broker are lost.",
+            "At its last report, the client had {n} records in its buffer. Any records that had not reached a broker are lost.",
             program.report.buffered,
         )
     if program.spec.is_shared:
         return trn(
-            "The client last reported {n} acquired record. It was released for redelivery to other members when the connection closed.",
-            "The client last reported {n} acquired records. They were released for redelivery to other members when the connection closed.",
+            "At its last report, the client held {n} record. When the connection closed, the record was released for redelivery to "
+            "other members.",
+            "At its last report, the client held {n} records. When the connection closed, they were released for redelivery to other "
+            "members.",
             program.report.buffered,
         )
     return trn(
-        "The group detects the crash only when the session times out. The client last reported {n} uncommitted record, which "
-        "will be read again.",
-        "The group detects the crash only when the session times out. The client last reported {n} uncommitted records, which "
-        "will be read again.",
+        "The group detects the crash only when the session times out. According to its last report, the client had {n} uncommitted "
+        "record. That record will be read again.",
+        "The group detects the crash only when the session times out. According to its last report, the client had {n} uncommitted "
+        "records. Those records will be read again.",
         program.report.uncommitted,
     )

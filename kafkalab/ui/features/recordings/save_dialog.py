@@ -39,7 +39,7 @@ class SaveDialog(FormDialog):
         self.contents.setChecked(history.recording.about.has_contents)
         self.contents.setEnabled(history.recording.about.has_contents)
         self.form.addRow(self.contents)
-        self.form.addRow(label(tr("In ZooKeeper mode, this option also includes the data in znodes that you created."), wrap=True))
+        self.form.addRow(label(tr("In ZooKeeper mode, this option also saves the contents of any znodes that you created."), wrap=True))
 
     def execute(self, asked: object) -> None:
         context, contents = self._context, self.contents.isChecked()

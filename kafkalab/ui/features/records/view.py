@@ -139,7 +139,7 @@ class RecordsView(StageView):
         is_part = query.start in (Start.OFFSET, Start.TIME)
         sources = [RecordSource(tr("All records in {name}").format(name=name), query.topic, 0 if is_part else total, partial(_read, whole))]
         if query.filter or is_part:
-            title = tr("All search results") if query.filter else tr("All records starting at the selected offset or time")
+            title = tr("All search results") if query.filter else tr("All records from the selected offset or time onward")
             sources.insert(0, RecordSource(title, query.topic, total, partial(_read, query)))
         if ranges := [
             range(self.records.number(row_range.start), self.records.number(row_range.stop)) for row_range in self.table.selected_ranges()

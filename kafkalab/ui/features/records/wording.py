@@ -31,7 +31,8 @@ STANDINGS: Final = {
         translatable("undecided"),
         "warn",
         translatable(
-            "When this record was read, its transaction (or an earlier one) was still open. Reload to see whether the record was committed."
+            "This record's transaction, or an earlier transaction, was still open when the record was read. Reload to see whether it "
+            "has been committed."
         ),
     ),
     Standing.CONTROL: StandingWords(
@@ -58,7 +59,7 @@ def summary(query: RecordQuery, status: Status, *, is_in_time_order: bool = True
     else:
         parts = [trn("{n} record", "{n} records", rows)]
         if (unread := status.total - status.passed - status.left_out) > 0:
-            parts.append(trn("{n} more offset not read yet", "{n} more offsets not read yet", unread))
+            parts.append(trn("{n} offset left to read", "{n} offsets left to read", unread))
     if query.start is Start.TIME:
         parts.append(tr("from {time}").format(time=format_time(query.position).removesuffix(".000")))
     if not is_in_time_order:

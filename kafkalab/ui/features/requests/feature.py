@@ -108,7 +108,7 @@ class _Requests:
                 "requests.nodes",
                 tr("Capture requests between nodes"),
                 lambda: self._feed.configure(nodes=context.registry["requests.nodes"].isChecked()),
-                tip=tr("Starts capturing replication, quorum, heartbeat and transaction marker requests"),
+                tip=tr("Starts capturing the requests that nodes use for replication, the quorum, heartbeats and transaction markers"),
                 checkable=True,
             ),
             action("requests.size", tr("Capture size…"), self._ask_size),
@@ -127,13 +127,13 @@ class _Requests:
             (
                 "requests.follow_rebalance",
                 tr("Follow rebalance"),
-                tr("Shows the requests that all members sent during the current or most recent rebalance"),
+                tr("Shows the requests sent by the group's members during the current or most recent rebalance"),
                 tr("Select a request from a group member, such as JoinGroup or Heartbeat."),
             ),
             (
                 "requests.follow_transaction",
                 tr("Follow transaction"),
-                tr("Shows all requests in the transaction until it commits or aborts"),
+                tr("Shows all requests in the transaction, up to its commit or abort"),
                 tr("Select a request with a transactional id."),
             ),
         ):

@@ -23,7 +23,9 @@ TITLES: Final = (
     "ms",
 )
 FIGURES: Final = (TIME, LATENCY)
-_LATENCY_TIP: Final = translatable("Time spent in the broker, including waiting for replicas, records or other members")
+_LATENCY_TIP: Final = translatable(
+    "Time the broker took to handle the request, including time spent waiting for replicas, records or other group members"
+)
 
 
 class RequestsModel(QAbstractTableModel):

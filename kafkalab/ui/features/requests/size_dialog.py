@@ -14,8 +14,8 @@ class SizeDialog(FormDialog):
 
     def __init__(self, parent: QWidget, size_mb: int) -> None:
         note = tr(
-            "When the capture buffer is full, the busiest client's oldest requests are evicted. Enter 0 to turn capture off and "
-            "clear the buffer."
+            "When the capture buffer is full, the oldest requests from the busiest client are evicted. Enter 0 to turn capture off "
+            "and clear the buffer."
         )
         super().__init__(parent, tr("Capture size"), tr("Apply"), note)
         self.size_mb = self.add_field(tr("Memory"), QSpinBox(suffix=" MB", maximum=CAPTURE_MB_MAX, value=size_mb))

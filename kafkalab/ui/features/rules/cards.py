@@ -104,7 +104,7 @@ class RuleCard(QFrame):
         else:
             source = as_test([rule], topics=topics, inputs=inputs, brokers=brokers)
         QGuiApplication.clipboard().setText(source)
-        text = tr("Copied a {language} test for rule {rule}. Paste it into a file and add your client code to its first function.")
+        text = tr("Copied a {language} test for rule {rule}. Paste the test into a file, then add your client code to the first function.")
         self._context.tell(text.format(language=language, rule=self._state.id))
 
 
@@ -155,7 +155,10 @@ class RulesView(_Cards):
         set_background(self, "stage")
         self._list = QWidget()
         vbox(self._stack, STRETCH, on=self._list, margins=DOCK_PADDING)
-        sentence = tr("No rules. Use rules to fail, drop, delay or hold individual requests. Right-click a request, or add a rule here.")
+        sentence = tr(
+            "No rules yet. Rules can fail, drop, delay or hold individual requests. Add a rule here, or right-click a request to "
+            "create one."
+        )
         self._empty = EmptyState(sentence, context.registry["rules.add"])
         vbox(self._list, self._empty, on=self, margins=0)
 

@@ -56,7 +56,7 @@ def _add_pages(context: WindowContext) -> None:
         return tr("{count} active").format(count=format_count(live)) if (live := live_count(cluster)) else ""
 
     def rules_heading() -> Heading:
-        order = tr("if several rules match a request, only the first to trigger takes effect") if len(cluster.rules) > 1 else ""
+        order = tr("if several rules match a request, only the first rule that triggers is applied") if len(cluster.rules) > 1 else ""
         return Heading(tr("Rules"), [trn("{n} rule", "{n} rules", len(cluster.rules)) if cluster.rules else "", live_words(), order])
 
     def held_heading() -> Heading:

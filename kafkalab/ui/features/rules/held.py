@@ -64,7 +64,9 @@ COLUMNS: Final[tuple[Column[HeldRow], ...]] = (
         _timeout_text,
         lambda row: row.left_ms,
         tone=lambda row: Tone.WARN if row.left_ms < SOON_MS else Tone.TEXT,
-        tip=translatable("Estimated from the client library's default timeout, because most requests do not include the client's timeout."),
+        tip=translatable(
+            "Most requests do not include the client's timeout, so this value is estimated from the client library's default."
+        ),
     ),
     Column(translatable("Applies to"), lambda row: row.held.subject),
     Column(translatable("Node"), lambda row: str(row.held.node_id), lambda row: row.held.node_id, mono=True),
@@ -160,7 +162,7 @@ class HeldEditor(QWidget):
                 self._form.insertRow(self._form.getWidgetPosition(edit)[0] + 1, "", problem)  # type: ignore[index]
                 announce(edit, problem.text())
         set_role(edit, "invalid" if field.path in self._problems else "")
-        changed = trn("Release with {n} change", "Release with {n} changes", len(self._typed))
+        changed = trn("Apply {n} change and release", "Apply {n} changes and release", len(self._typed))
         self.release.setText(changed if self._typed else tr("Release"))
         self.release.setEnabled(not self._problems)
 
@@ -225,7 +227,7 @@ class HeldView(StageView):
         self.empty.setVisible(not rows)
         self._focus_editor()
         waiting = [tr_message(rule_words(state.rule)) for state in cluster.rules if state.is_live and state.rule.hold]
-        idle = tr("No requests are being held. To hold one, right-click a request and choose “Hold the next similar request”.")
+        idle = tr("No requests are being held. To hold one, right-click a captured request and choose “Hold the next similar request”.")
         self.empty.set_sentence("\n".join([tr("Waiting for a request that matches:"), *waiting]) if waiting else idle)
 
     def _focus_editor(self) -> None:

@@ -16,8 +16,8 @@ from kafkalab.ui.widgets.form import FormDialog, LatestCheck, reason_of
 class DraftDialog(FormDialog):
     def __init__(self, context: WindowContext, subject: Subject, text: str) -> None:
         note = tr(
-            "Edit or paste a schema to check its compatibility. The check uses the schema type and references of the latest version. The "
-            "schema is not registered."
+            "Edit or paste a schema to check its compatibility without registering it. The schema type and references are taken from "
+            "the subject's latest version."
         )
         super().__init__(context.window, tr("Check a draft schema for {subject}").format(subject=subject.name), note=note, width=760)
         self._subject = subject

@@ -48,7 +48,9 @@ def ask_to_alter(context: WindowContext, order: Order) -> None:
 
     def ask_anyway(reason: str) -> None:
         order.withdraw()
-        loss = tr("This may delete records. Could not read the current configs: {reason}").format(reason=reason)
+        loss = tr("This change may delete records. KafkaLab cannot check because it could not read the current configs: {reason}").format(
+            reason=reason
+        )
         confirm_settings(context, topic, changes, loss)
 
     if all(name.removeprefix("log.") not in RETENTION_SETTINGS for name in changes):

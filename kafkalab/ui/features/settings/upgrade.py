@@ -17,8 +17,8 @@ from kafkalab.ui.widgets.form import FormDialog
 
 _GAINS: Final = {
     ("metadata.version", 32): translatable("ACLs for IP address ranges"),
-    ("metadata.version", 33): translatable("unregistration of removed controllers"),
-    ("eligible.leader.replicas.version", 1): translatable("safe leader election from outside the ISR"),
+    ("metadata.version", 33): translatable("support for unregistering removed controllers"),
+    ("eligible.leader.replicas.version", 1): translatable("safe election of leaders that are not in the ISR"),
     ("group.version", 1): translatable("the KIP-848 consumer protocol"),
     ("share.version", 1): translatable("share groups"),
     ("share.version", 2): translatable("dead-letter queues"),

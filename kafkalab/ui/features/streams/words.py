@@ -33,7 +33,7 @@ def coarseness(application: StreamsApplication) -> str:
             "group.protocol=streams."
         )
     if len(application.facts.processors) > PROCESSORS_MAX:
-        return tr("The topology has more than {count} processors, so they are not drawn.").format(count=format_count(PROCESSORS_MAX))
+        return tr("The topology has too many processors to display (more than {count}).").format(count=format_count(PROCESSORS_MAX))
     return (
         ""
         if application.facts.processors

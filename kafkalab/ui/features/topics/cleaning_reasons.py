@@ -76,7 +76,10 @@ def _active(replica: Replica, facts: CleanerFacts, now_ms: float) -> str:
     if left_ms > CENTURY_MS:
         text = tr("The active segment is never cleaned; it rolls at {size} (segment.bytes).")
     else:
-        text = tr("The active segment is never cleaned. It will roll when it reaches {size}, or on the first write after another {span}.")
+        text = tr(
+            "The active segment is never cleaned. It will roll when it reaches {size}, or on the first write after it reaches its"
+            " maximum age in {span}."
+        )
     return text.format(size=format_bytes(replica.retention.segment_bytes), span=plain_span(left_ms))
 
 
@@ -105,11 +108,14 @@ def oldest_segment_forecast(replica: Replica, now_ms: float, bytes_per_second: f
 
 def _retention(replica: Replica, now_ms: float) -> str:
     if (oldest := oldest_segment_forecast(replica, now_ms)) is None:
-        return tr("Retention deletes whole segments, oldest first. The broker checks every {span}.").format(
+        return tr("Retention deletes whole segments, oldest first. The broker checks for expired segments every {span}.").format(
             span=plain_span(replica.outline.check_interval_ms)
         )
     if oldest.due_ms == 0:
-        text = tr("The oldest segment has expired ({setting}). The broker checks every {span} (log.retention.check.interval.ms).")
+        text = tr(
+            "The oldest segment has expired ({setting}). The broker checks for expired segments every {span} "
+            "(log.retention.check.interval.ms)."
+        )
         return text.format(setting=oldest.setting, span=plain_span(replica.outline.check_interval_ms))
     if oldest.words == tr("kept"):
         return oldest.reason() if replica.size_bytes else tr("The log is empty.")

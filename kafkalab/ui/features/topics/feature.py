@@ -142,7 +142,7 @@ class _TopicActions:
                 lambda: context.gateway.do(call("elect_leaders", context.topic)),
                 menu="Topic",
                 on=[LinkKind.TOPIC],
-                tip=tr("Moves leadership to the first replica of each partition in the topic."),
+                tip=tr("Makes the first replica the leader for each partition in the topic."),
                 why_not=lambda: why_read_only(context.cluster.attachment) or self._why_no_topic() or self._why_no_election(),
             )
         )
@@ -167,7 +167,7 @@ class _TopicActions:
 
     def _why_not_changeable(self) -> str:
         if not (reason := self._why_no_topic()) and self._context.cluster.topics[self._context.topic].internal:
-            return tr("Not available for internal topics, because coordinators depend on their partitions and records.")
+            return tr("Not available for internal topics. Coordinators depend on the partitions and records in these topics.")
         return reason
 
     def _why_no_deletion(self) -> str:

@@ -62,7 +62,7 @@ def add_leader_actions(context: WindowContext) -> None:
         ),
         Action(
             "partition.elect_unclean",
-            tr("Elect any leader (unclean)"),
+            tr("Run an unclean election"),
             lambda: context.order(asked("elect_leaders", unclean=True)) if selected() else None,
             menu="Topic",
             on=_KINDS,
@@ -72,7 +72,7 @@ def add_leader_actions(context: WindowContext) -> None:
                 + f" {PYTHON_PREFIX}{asked('elect_leaders', unclean=True).python}"
             ),
             why_not=partial(why_not, _why_not_unclean),
-            label=lambda: tr("Elect any leader for {partition} (unclean)").format(partition=name()),
+            label=lambda: tr("Run an unclean election for {partition}").format(partition=name()),
         ),
         Action(
             "partition.reassign",

@@ -123,8 +123,8 @@ class MoveDialog(ChangeDialog):
             written.update(dict.fromkeys(row.adding, round(row.bytes_per_second)))
         lines = [
             trn(
-                "{n} partition will change; {size} to copy.",
-                "{n} partitions will change; {size} to copy.",
+                "{n} partition will be reassigned, and {size} will be copied.",
+                "{n} partitions will be reassigned, and {size} will be copied.",
                 len(rows),
                 size=format_bytes(copied.total()),
             )
@@ -133,15 +133,16 @@ class MoveDialog(ChangeDialog):
             if (fastest := max(written.values())) >= rate:
                 lines.append(
                     "▲ "
-                    + tr("Producers are writing at {rate}, so the reassignment will never finish with this throttle.").format(
-                        rate=format_byte_rate(fastest)
-                    )
+                    + tr(
+                        "The reassignment will never finish with this throttle because it cannot catch up with producers, which "
+                        "are writing at {rate}."
+                    ).format(rate=format_byte_rate(fastest))
                 )
             else:
                 seconds = max(size / (rate - written[broker]) for broker, size in copied.items())
                 lines.append(tr("Estimated time: {span}.").format(span=plain_span(max(1, seconds) * 1000)))
         if any(len(row.new) < min(len(row.old), row.min_insync_replicas) for row in rows):
-            lines.append("▲ " + tr("This leaves fewer replicas than min.insync.replicas."))
+            lines.append("▲ " + tr("After this change, the number of replicas will be below min.insync.replicas."))
         return lines
 
 
@@ -185,7 +186,8 @@ class ThrottleDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext) -> None:
         note = tr(
-            "The rate applies per broker to all reassignments in progress. Leave the field empty to remove all replication throttles."
+            "This per-broker rate limit applies to all reassignments in progress. Leave the field empty to remove all replication "
+            "throttles."
         )
         super().__init__(context, tr("Throttle reassignments"), tr("Apply"), note)
         self.throttle = _throttle_field(self)

@@ -95,7 +95,9 @@ class DeleteRecordsDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, topic: str, *, everything: bool) -> None:
         title = tr("Empty topic {topic}") if everything else tr("Delete records from {topic}")
-        note = tr("This cannot be undone. Configs and committed offsets are kept, and new records continue from the current offset.")
+        note = tr(
+            "This cannot be undone. Configs and committed offsets are kept. Offsets for new records continue from the current end offset."
+        )
         super().__init__(context, title.format(topic=topic), tr("Delete records"), note, confirm=topic)
         self._topic, self._everything = topic, everything
         self._failure = ""

@@ -100,7 +100,9 @@ SEGMENT_COLUMNS: Final = (
         translatable("Deleted"),
         lambda row: str(row.fate),
         lambda row: row.fate.due_ms,
-        tip=translatable("When the segment will be deleted and which config applies, or why the segment is retained"),
+        tip=translatable(
+            "When the segment will be deleted, and the config that determines this. If it will not be deleted, the reason is shown."
+        ),
         detail=lambda row: row.fate.reason(),
     ),
     Column[SegmentRow](

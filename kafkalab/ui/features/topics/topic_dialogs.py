@@ -111,7 +111,7 @@ class CreateTopicDialog(ChangeDialog):
     def check(self) -> None:
         survives = self.replication.value() - 1
         effect = (
-            tr("Replica failures tolerated without data loss: {survives}.").format(survives=survives)
+            tr("Number of replicas that can fail without data loss: {survives}.").format(survives=survives)
             if survives
             else tr("With a single replica, losing one broker means losing data.")
         )

@@ -168,7 +168,7 @@ class BulkDialog(SendingDialog):
             return trn("Wrote {n} record to {topic}.", "Wrote {n} records to {topic}.", producer.acknowledged, topic=producer.topic)
         sentences = [_progress_text(producer.acknowledged, sending.count)]
         if producer.in_doubt:
-            sentences.append(tr("{count} more may have been stored.").format(count=format_count(producer.in_doubt)))
+            sentences.append(tr("Additional records that may have been written: {count}.").format(count=format_count(producer.in_doubt)))
         if self.sending is not None:
             sentences.append(tr("Click Continue to send the remaining records without duplicates."))
         return " ".join(sentences)

@@ -81,7 +81,7 @@ class ResendDialog(WriteDialog):
         self._original = original
         self._is_partition_chosen = False
         self.setWindowTitle(tr("Edit and resend"))
-        text = tr("This is a copy of the record in {topic}, partition {partition}, at offset {offset}. The original stays in the log.")
+        text = tr("This is a copy of the record at offset {offset} in partition {partition} of {topic}. The original stays in the log.")
         self.say(text.format(topic=original.topic, partition=original.partition, offset=format_offset(original.offset)))
         record = self.record
         self.keep_timestamp = QCheckBox(tr("Keep the original"))

@@ -45,7 +45,9 @@ class ZooKeeperView(StageView):
         self._is_tree_stale = True
         self.tree = ZnodeTree(self._cluster)
         context.adopt(self.tree)
-        self.search = self.tree.filter_field = FilterField(self.tree, tr("Shows znodes whose path or value contains all these words."))
+        self.search = self.tree.filter_field = FilterField(
+            self.tree, tr("Shows only znodes whose path or value contains every word you enter.")
+        )
         self.search.setFixedWidth(FILTER_WIDTH)
         self.search.textChanged.connect(self.tree.search)
         self.tree.selectionModel().selectionChanged.connect(self._show_znode)

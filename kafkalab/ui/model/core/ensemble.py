@@ -98,7 +98,7 @@ class Ensemble:
         if session is None:
             return SessionSign(tr("no session"), Tone.ERROR)
         if self.leader_id < 0:
-            return SessionSign(tr("session on hold"), Tone.WARN)
+            return SessionSign(tr("session timer paused"), Tone.WARN)
         left_ms = min(max(session.expires_at_ms - now_ms, 0.0), session.timeout_ms)
         share, left = left_ms / max(session.timeout_ms, 1), tr("{seconds} s").format(seconds=f"{left_ms / 1000:.1f}")
         if share < _LATE_SHARE or self.server_of(session.session_id) < 0:

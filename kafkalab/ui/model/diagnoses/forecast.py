@@ -112,7 +112,9 @@ def risk_words(name: str, old: str, new: str) -> str:
     name = name.removeprefix("log.")
     if _enables_compaction(name, old, new):
         return tr("Compaction deletes all but the latest record for each key.")
-    return tr("Records beyond the new limit are deleted at the next retention check.") if _is_stricter(name, old, new) else ""
+    return (
+        tr("Records that exceed the new retention limit are deleted at the next retention check.") if _is_stricter(name, old, new) else ""
+    )
 
 
 def deletion_words(offsets: int, topics: Iterable[Topic | None]) -> str:
@@ -128,7 +130,13 @@ def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) 
     behind = [
         group.group_id for group in groups if any(tp in before and place.committed < before[tp] for tp, place in group.partitions.items())
     ]
-    return tr("Not yet read by {groups}.").format(groups=join_names([short_name(name) for name in sorted(behind)])) if behind else ""
+    return (
+        tr("Some of these records have not been read by {groups} yet.").format(
+            groups=join_names([short_name(name) for name in sorted(behind)])
+        )
+        if behind
+        else ""
+    )
 
 
 def _enables_compaction(name: str, old: str, new: str) -> bool:

@@ -158,8 +158,12 @@ def _ensemble_text(nodes: Sequence[Node], out: Sequence[Node]) -> str:
     total = sum(node.is_zookeeper for node in nodes)
     count = total - sum(node.is_zookeeper for node in out)
     if 2 * count > total:
-        return tr("{count} of {total} ZooKeeper servers still form a quorum.").format(count=count, total=total)
-    return tr("ZooKeeper needs {needed} of its {total} servers.").format(needed=total // 2 + 1, total=total) if total > 1 else ""
+        return tr("ZooKeeper still has a quorum ({count} of {total} servers).").format(count=count, total=total)
+    return (
+        tr("ZooKeeper needs {needed} of its {total} servers to form a quorum.").format(needed=total // 2 + 1, total=total)
+        if total > 1
+        else ""
+    )
 
 
 def _no_controller_text(nodes: Sequence[Node], out: Sequence[Node], health: Health, costs: Costs, ensemble: Ensemble) -> list[str]:
@@ -252,8 +256,10 @@ def _worst_impact_text(health: Health, costs: Costs, *, include_under_replicated
     if health.leaderless:
         if health.waiting:
             return trn(
-                "{n} partition has no leader, so writes to it are blocked. Other acks=all writes are blocked until the ISR shrinks.",
-                "{n} partitions have no leader, so writes to them are blocked. Other acks=all writes are blocked until the ISR shrinks.",
+                "{n} partition has no leader, so writes to it are blocked. On some other partitions, acks=all writes are blocked "
+                "until the ISR shrinks.",
+                "{n} partitions have no leader, so writes to them are blocked. On some other partitions, acks=all writes are blocked "
+                "until the ISR shrinks.",
                 health.leaderless,
             )
         return trn(
@@ -368,8 +374,10 @@ def _available_operations_text(health: Health, costs: Costs) -> str:
         )
     if health.waiting:
         return trn(
-            "acks=all writes are blocked on {n} partition: unresponsive replicas stay in the ISR until there is an active controller.",
-            "acks=all writes are blocked on {n} partitions: unresponsive replicas stay in the ISR until there is an active controller.",
+            "acks=all writes are blocked on {n} partition because unresponsive replicas cannot be removed from the ISR without an "
+            "active controller.",
+            "acks=all writes are blocked on {n} partitions because unresponsive replicas cannot be removed from the ISR without an "
+            "active controller.",
             health.waiting,
         )
     return _worst_impact_text(health, costs, include_under_replicated=False) or tr(

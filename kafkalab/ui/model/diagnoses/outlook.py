@@ -98,7 +98,9 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
     if in_sync < needed:
         frozen = format_offset(partition.high_watermark)
         plain = WriteAnswer("1", True, tr("yes, but reads stop at offset {frozen}").format(frozen=frozen), Tone.WARN)
-        all_answer = WriteAnswer("all", False, tr("no: {in_sync} in sync < {needed}").format(in_sync=in_sync, needed=needed), Tone.ERROR)
+        all_answer = WriteAnswer(
+            "all", False, tr("no: {in_sync} in sync, {needed} required").format(in_sync=in_sync, needed=needed), Tone.ERROR
+        )
         note = trn(
             "acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replica is in sync. Until then the high watermark stays at {frozen}, "
             "and consumers cannot read newer records.",
@@ -185,7 +187,7 @@ def _why_leaderless(partition: Partition) -> str:
             id=partition.leader
         )
     if partition.isr:
-        return tr("Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, which is in the ISR, is back online.").format(
+        return tr("Clients get LEADER_NOT_AVAILABLE (5) and keep retrying until an in-sync replica ({broker}) is back online.").format(
             broker=_one_of(partition.isr)
         )
     if partition.elr:

@@ -144,7 +144,7 @@ def policy_words(retention: RetentionFacts) -> str:
     elif retention.retention_ms < 0:
         words = tr("kept up to {size} (retention.bytes)")
     else:
-        words = tr("kept for {span} (retention.ms) and up to {size} (retention.bytes)")
+        words = tr("kept for {span} (retention.ms), with a size limit of {size} (retention.bytes)")
     return words.format(span=plain_span(retention.retention_ms), size=format_bytes(retention.retention_bytes))
 
 

@@ -34,7 +34,9 @@ COUNTS: Final = {
         Tone.ERROR,
     ),
     "duplicated": CountSign(
-        translatable("duplicated"), translatable("Written again when the producer retried after a lost response or an error."), Tone.WARN
+        translatable("duplicated"),
+        translatable("The producer retried after an error or a lost response, so the records were written again."),
+        Tone.WARN,
     ),
     "reordered": CountSign(translatable("reordered"), translatable("Written out of order, after a batch that was sent later."), Tone.WARN),
     "in_doubt": CountSign(
@@ -43,7 +45,7 @@ COUNTS: Final = {
     "fetched_again": CountSign(translatable("fetched again"), translatable("Delivered to a group more than once."), Tone.TEXT),
     "skipped": CountSign(
         translatable("skipped", "records"),
-        translatable("These records were deleted before a group could read them, or the group skipped them."),
+        translatable("A group either skipped these records or did not read them before they were deleted."),
         Tone.WARN,
     ),
 }
@@ -54,7 +56,7 @@ REJECTED: Final = CountSign(
 )
 GIVEN_UP: Final = CountSign(
     translatable("archived"),
-    translatable("Rejected, or archived after reaching the delivery limit. These records are not redelivered."),
+    translatable("These records were rejected by a consumer or reached the delivery limit. They will not be redelivered."),
     Tone.WARN,
 )
 _LIMITS: Final = {
@@ -63,7 +65,10 @@ _LIMITS: Final = {
     "unreported": translatable("A leader exited before it had reported all of its activity, so some events may be missing."),
     "broken_connection": translatable("A connection was lost, so some requests or responses may not have been received."),
     "bounds": translatable("The ledger reached its size limit, so some events were not tracked in detail."),
-    "shared_client_id": translatable("Consumers in different groups share a client ID, and Fetch requests do not identify the group."),
+    "shared_client_id": translatable(
+        "Consumers in different groups use the same client ID. Fetch requests do not name the group, so the ledger cannot tell "
+        "these consumers apart."
+    ),
 }
 _CAUSES: Final = {
     "unreplicated": translatable(

@@ -264,7 +264,7 @@ def _anomalies(partition: Partition) -> Iterator[str]:
     if partition.elr:
         yield tr("eligible leaders: {brokers}").format(brokers=_ids(partition.elr))
     if partition.last_known_elr:
-        yield tr("last leader {ids}").format(ids=_ids(partition.last_known_elr))
+        yield tr("last known leader: {ids}").format(ids=_ids(partition.last_known_elr))
     if partition.is_moving:
         moves = [f"{sign}{node_id}" for sign, ids in (("+", partition.adding), ("−", partition.removing)) for node_id in ids]
         yield tr("moving: {ids}").format(ids=" ".join(moves))

@@ -35,8 +35,8 @@ def throttling_words(levels: Sequence[ConnectionLevel]) -> str:
     last = max((level.throttled for level in levels), key=lambda throttled: throttled.at_ms)
     total = format_ms(sum(level.throttled.total_ms for level in levels))
     return trn(
-        "{n} time, for a total of {total} (latest quota: {quota})",
-        "{n} times, for a total of {total} (latest quota: {quota})",
+        "{n} time, for a total of {total} (last quota exceeded: {quota})",
+        "{n} times, for a total of {total} (last quota exceeded: {quota})",
         times,
         total=total,
         quota=last.quota,

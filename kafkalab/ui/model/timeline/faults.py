@@ -58,7 +58,7 @@ class FaultNarrator:
             row = self._timeline.tell(event, "⊘", Tone.ERROR, link)
             sign = "–" if event.both_ways else "→"
             mark = self._failover.mark(
-                event.at_ms, tr("{source} {sign} {target} cut").format(source=source, sign=sign, target=target), Tone.ERROR, link
+                event.at_ms, tr("link {source} {sign} {target} cut").format(source=source, sign=sign, target=target), Tone.ERROR, link
             )
             self._remember_command(("cut", event.source, event.both_ways, event.cause), row, mark, event)
             return
@@ -93,7 +93,7 @@ class FaultNarrator:
             headline = tr("{node} reconnected to {others}").format(
                 node=self._endpoint_name(party), others=party_list(others, self._name_of)
             )
-            command.row.link, label = Link.node(party), tr("{node} healed").format(node=self._endpoint_name(party))
+            command.row.link, label = Link.node(party), tr("links to {node} healed").format(node=self._endpoint_name(party))
         else:
             headline = label = tr("{count} links healed").format(count=len(command.pairs))
             command.row.link = Link.cluster()

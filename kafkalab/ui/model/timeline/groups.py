@@ -114,7 +114,7 @@ class GroupNarrator:
             self._timeline.keep_joinable(key, row, "")
             return
         joined.total += 1
-        headline = tr("{name} is a read-only coordinator for {count} partitions of {topic}")
+        headline = tr("coordinator {name} cannot write to {count} partitions of {topic}")
         self._timeline.rewrite(
             joined.row, headline.format(name=self._name_of(event.node_id), count=joined.total, topic=event.topic), joined.row.detail
         )

@@ -170,8 +170,8 @@ class PreferencesDialog(FormDialog):
         # the recording.
         self.finished.connect(self._save_limits)
         text = tr(
-            "The app records continuously and discards the oldest data when either limit is reached. Captured requests have a "
-            "separate limit."
+            "Cluster activity is recorded continuously. When either limit is reached, the oldest data is discarded. Captured requests"
+            " have a separate limit."
         )
         form.addRow(label(text, "muted", wrap=True))
         self.identify = QCheckBox(tr("Identify applications by process name"))

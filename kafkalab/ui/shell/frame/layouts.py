@@ -59,7 +59,7 @@ class Layouts(QObject):
                 tr("Hides the timeline to make more room for tables"),
                 docks[TIMELINE].hide,
             ),
-            ("layout.debug", tr("Layout: debug"), tr("Gives the timeline more room"), docks.enlarge_timeline),
+            ("layout.debug", tr("Layout: debug"), tr("Enlarges the timeline"), docks.enlarge_timeline),
             ("layout.present", tr("Layout: presentation"), tr("Shows only the main view"), partial(docks.reset, SIDEBAR)),
         )
         add = context.registry.add

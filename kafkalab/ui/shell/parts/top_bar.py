@@ -124,7 +124,9 @@ class TopBar(QWidget):
         self.pill.clicked.connect(lambda *_: self.link_clicked.emit(Link.cluster() if self.hides_health else cluster.health.link))
         self.bootstrap = BootstrapBox()
         self._connect = LinkLabel(tr("Connect a client"))
-        self._connect.setToolTip(tr("Addresses for clients on this machine, in containers and elsewhere"))
+        self._connect.setToolTip(
+            tr("Shows the addresses that clients can use to connect from this machine, a container or another machine")
+        )
         self._connect.clicked.connect(lambda *_: self.connect_requested.emit())
         self._open = label(tr("▲ open to the network"), "warn")
         self._open.setToolTip(tr(OPEN_TIP))

@@ -34,7 +34,7 @@ def test_previews_work_and_changes_need_permission(qtbot: QtBot, tmp_path: Path,
         yield lambda: page.field.text() == "7 d"
         page.field.selectAll()
         page.field.insert("6 d")
-        assert ("read-only" if is_read_only else "beyond the new limit") in page.note.whole_text()
+        assert ("read-only" if is_read_only else "exceed the new retention limit") in page.note.whole_text()
         assert page.apply_button.isEnabled() != is_read_only == bool(user.why_not("topics.empty"))
         context.show_page(GROUP, "offsets")
         page = context.content(GROUP)

@@ -100,7 +100,7 @@ def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     live.wait(lambda: "100 records" in tab.note.whole_text())
     tab.field.selectAll()
     type_in(live.window, "3 h")
-    live.wait(lambda: "Deletes 40 records" in tab.note.whole_text() and "Not yet read by slow" in tab.note.whole_text())
+    live.wait(lambda: "Deletes 40 records" in tab.note.whole_text() and "have not been read by slow" in tab.note.whole_text())
     assert cells(tab.segments, 0, 1)[0] == ("clicks-0 @ 0", "at the next retention check · retention.ms")
     assert cells(tab.segments, 1)[4][0].startswith("in 2")
     assert "retention.ms=10800000" in tab.tool_line.words()
@@ -288,7 +288,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
         assert "lag" not in group_words(live.context.cluster.groups["mailer"]), "nothing is committed"
         tab.form.kinds["each"].click()
         tab.form.field.setText(str(tmp_path / "offsets.csv"))
-        live.wait(lambda: tab.button.isEnabled() and tab.button.text() == "Reset when empty")
+        live.wait(lambda: tab.button.isEnabled() and tab.button.text() == "Reset when group is empty")
         tab.button.click()
         assert "Waiting for 1 member" in tab.status.whole_text()
         (tmp_path / "offsets.csv").write_text("orders,1,9")  # Ignored, because offset 7 was already previewed.

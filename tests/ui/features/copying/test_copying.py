@@ -75,7 +75,7 @@ def test_a_topic_goes_to_another_cluster_and_comes_back(live, tmp_path):
         back.address.setText(other.bootstrap_servers)
         back.records.setCurrentIndex(RECORDS_SINCE)
         back.since.setText("soon")
-        assert "is not a time" in back.status.text()
+        assert "is not a valid time" in back.status.text()
         back.since.setText("3 d")
         press(live, back, "Show plan")
         assert press(live, back, "Start copy").endswith("The copy is complete.")

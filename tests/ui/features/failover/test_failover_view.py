@@ -65,7 +65,7 @@ def test_partitions_that_lost_their_leader_come_first(qtbot: QtBot) -> None:
     qtbot.mouseClick(view, Qt.MouseButton.LeftButton, pos=rest.rect.center().toPoint())
     view.grab()
     assert len(view._rows) == 200 and not view._summary_rows
-    (back,) = (region for region in view.regions if region.name == "Affected first")
+    (back,) = (region for region in view.regions if region.name == "Show affected first")
     qtbot.mouseClick(view, Qt.MouseButton.LeftButton, pos=back.rect.center().toPoint())
     view.grab()
     assert set(view._rows) == lost

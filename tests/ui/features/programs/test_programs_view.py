@@ -48,7 +48,7 @@ def test_a_producer_is_added_crashed_changed_and_removed(live: LiveWindow) -> No
     view, programs = live.context.content(CLIENTS, "programs"), live.context.services.programs
     live.wait(lambda: states(live) == ["▲ buffer full"] and "Records in the buffer: 10," in view.gauges.accessibleDescription())
     live.trigger("programs.crash")
-    live.wait(lambda: "10 buffered records" in view.note.text())
+    live.wait(lambda: "10 records in its buffer" in view.note.text())
     dialog_of(live, "programs.edit", {"linger.ms": "0", "partition": "2"}).submit_button.click()
     live.wait(lambda: "(A, B" in view.lanes.accessibleDescription())
     assert view.lanes.accessibleDescription().startswith("fresh-0: 0; fresh-1: 0; fresh-2: ")

@@ -174,7 +174,7 @@ def test_errors_are_explained_and_stay_in_their_fields(live, view):
     assert texts(live, view) == [] and not view.message.isVisible()
     assert "No matching records" in view.table.accessibleDescription()
     enter(view.bar.position, "25:61")
-    assert "is not a time" in view.message.text()
+    assert "is not a valid time" in view.message.text()
 
 
 def test_a_field_of_the_tree_becomes_a_filter_that_can_be_saved(live, view):

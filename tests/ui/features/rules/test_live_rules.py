@@ -174,7 +174,7 @@ def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) 
 
         QTest.keyClick(value, Qt.Key.Key_End)
         QTest.keyClicks(value, " and changed")
-        assert view.editor.release.text() == "Release with 1 change"
+        assert view.editor.release.text() == "Apply 1 change and release"
         QTest.keyClick(value, Qt.Key.Key_Return)
         live.wait(lambda: view.empty.isVisible() and producer.flush(0) == 0)
     assert values(live, name) == [b"first", b"sent and changed"] and not live.window.stage.banner.text()

@@ -61,7 +61,7 @@ def test_times_count_down_by_the_brokers_clock(model: ClusterModel) -> None:
     young = CleanerFacts(limit=CleanerLimit.MIN_LAG, limit_ends_ms=int(model.now_ms) + 120_001)
     assert "for another 2 min (min.compaction.lag.ms)" in words(model, young)
     assert words(model, CleanerFacts(), rolls_after_ms=6 * DAY_MS, delete_horizon_ms=DAY_MS) == (
-        "The active segment is never cleaned. It will roll when it reaches 1.00 GB, or on the first write after another 6 d. "
+        "The active segment is never cleaned. It will roll when it reaches 1.00 GB, or on the first write after it reaches its maximum age in 6 d. "
         "Tombstones and markers are kept for another 1 d (delete.retention.ms)."
     )
     assert words(model, CleanerFacts(), rolls_after_ms=2**62).endswith("it rolls at 1.00 GB (segment.bytes).")
@@ -72,6 +72,8 @@ def test_times_count_down_by_the_brokers_clock(model: ClusterModel) -> None:
 
 def test_retention(model: ClusterModel) -> None:
     assert words(model, None, 7 * DAY_MS + 1) == "Retention deletes whole segments. The oldest will be deleted in 7 d (retention.ms)."
-    assert words(model, None, 0).startswith("The oldest segment has expired (retention.ms). The broker checks every 15 s")
+    assert words(model, None, 0).startswith(
+        "The oldest segment has expired (retention.ms). The broker checks for expired segments every 15 s"
+    )
     assert words(model, None).endswith("nothing is deleted by age or size.")
     assert cleaning_words(model, Replica(1)) == ""

@@ -113,7 +113,9 @@ def test_a_segment_waits_for_an_older_one_that_is_kept() -> None:
 def test_the_policy_and_the_end_of_the_active_segment_in_words() -> None:
     week = RetentionFacts(retention_ms=7 * DAY_MS, segment_ms=DAY_MS, segment_bytes=10**9)
     assert policy_words(week) == "kept for 7 d (retention.ms)"
-    assert policy_words(week._replace(retention_bytes=10**6)) == "kept for 7 d (retention.ms) and up to 1.00 MB (retention.bytes)"
+    assert (
+        policy_words(week._replace(retention_bytes=10**6)) == "kept for 7 d (retention.ms), with a size limit of 1.00 MB (retention.bytes)"
+    )
     assert policy_words(RetentionFacts()) == "kept forever (retention.ms=-1)"
     assert policy_words(RetentionFacts(deletes=False)) == "compacted by key (cleanup.policy=compact)"
     assert (

@@ -43,8 +43,9 @@ def test_a_lock_that_expires_is_found() -> None:
         lab.clear_findings()
         assert ann.take() == [(0, 9, 1)]
         (found,) = wait_for(lambda: lab.findings(kind="locks-expire") or None, "the finding")
-        assert "ann did not acknowledge jobs-0 @ 0–9 within the lock duration (1 s)" in found.text and not lab.findings(
-            kind="poison-record"
+        assert (
+            "ann did not acknowledge records in jobs-0 (offsets: 0–9) within the lock duration of 1 s" in found.text
+            and not lab.findings(kind="poison-record")
         )
 
 
@@ -60,4 +61,4 @@ def test_a_poison_record_is_found_when_it_ends_the_only_member() -> None:
         assert bob.take(max_records=1, **EXACT) == [(0, 0, 2)]
         bob.acknowledge(share_session_epoch=-1)
         (found,) = wait_for(lambda: lab.findings(kind="poison-record") or None, "the finding")
-        assert "offset 0 of jobs-0 after 2 deliveries because bob did not acknowledge the record" in found.text
+        assert "offset 0 of jobs-0 after 2 delivery attempts. bob did not acknowledge the record" in found.text

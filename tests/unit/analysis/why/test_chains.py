@@ -190,13 +190,13 @@ def test_a_duplicate_after_a_response_that_a_rule_dropped(story: Story) -> None:
     assert story.why(entry._replace(kind="in_doubt", step=first))[1::2] == ["node 1 appended 1 record from shop", end[0]]
     reordered = entry._replace(kind="reordered", other=LedgerStep(5.5e3, 1, 0, 3, "shop"), failed_ms=5e3)
     story.hit(5.001)
-    assert story.why(reordered)[2:] == [end[0], "node 1 appended a batch that was sent later", end[1]]
+    assert story.why(reordered)[2:] == [end[0], "node 1 appended a later batch first", end[1]]
 
 
 def test_records_that_are_fetched_again_after_a_member_fell_silent(story: Story) -> None:
     fetches = LedgerStep(16e3, 1, 0, 2, "b"), LedgerStep(4e3, 1, 0, 7, "a")
     entry = LedgerEntry("fetched_again", "orders", 0, 2, 7, 5, "new_consumer", *fetches, group="billing")
-    assert story.why(entry)[1] == "(No rebalance or reset was recorded between the two fetches.)"
+    assert story.why(entry)[1] == "(No rebalance or offset reset was recorded between the two fetches.)"
     story.step(1, MemberStep("a-1", "active", "a"), is_settled=True)
     story.step(15, MemberStep("a-1", "gone", silent_ms=10_000), removal="no heartbeat")
     story.state(15, "Stable", "PreparingRebalance")
@@ -243,7 +243,7 @@ def test_records_at_the_offsets_of_lost_ones_are_skipped_because_of_the_election
     entry = LedgerEntry("skipped", "orders", 0, 5, 10, 5, "seek", *fetches, group="billing")
     story.failover()
     assert story.why(entry)[-2:] == [ELECTED, "5 records were never delivered to billing"]
-    assert story.line(entry).endswith("offsets of lost records, and the group had already read past those offsets")
+    assert story.line(entry).endswith("offsets as the lost records, and the group had already read past those offsets")
     assert story.why(entry._replace(cause="commit", step=LedgerStep(5e3, 1, -1, 10, "a"))) == story.why(entry)
     sought = story.line(entry._replace(start_offset=10, end_offset=15))
     assert ELECTED not in sought and sought.endswith("the consumer changed its position")

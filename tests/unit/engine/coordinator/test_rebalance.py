@@ -141,7 +141,7 @@ def test_members_that_do_not_sync_in_time_are_removed() -> None:
     sync = lab.sync("g", 1, second)
     lab.clock.advance(60_000)
     assert sync.error_code == Errors.REBALANCE_IN_PROGRESS
-    assert lab.sink.states()[-1] == ("PreparingRebalance", f"{first} sent no SyncGroup for 60,000 ms")
+    assert lab.sink.states()[-1] == ("PreparingRebalance", f"{first} did not send a SyncGroup request within 60,000 ms")
     assert lab.join(member=second, session_ms=300_000).leader == second
 
 

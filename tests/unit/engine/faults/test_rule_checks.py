@@ -36,7 +36,7 @@ from kafkalab.lab.commands.rules import RuleCommands
         ({"drop": "respons"}, "Did you mean response?"),
         ({"drop": True}, "drop must be a string, not True."),
         ({"hold": "no"}, "hold must be true or false, not 'no'."),
-        ({"hold": True, "after_work": True}, "Only error, delay_ms and close"),
+        ({"hold": True, "after_work": True}, "only be used with error, delay_ms or close"),
         ({"hold": True, "times": 0}, "times must be between 1 and 2147483647, but got 0. The closest valid value is 1."),
         ({"hold": True, "times": 1.5}, "times must be a whole number, not 1.5."),
         ({"hold": True, "after": None}, "after must be a whole number, not None."),

@@ -64,7 +64,7 @@ def test_a_member_stops_when_the_leader_requests_truncation_below_its_high_water
     world.run_until(lambda: bool(world.disk_failures))
     assert list(world.disk_failures) == [victim]
     assert world.disk_failures[victim] == (
-        f"controller {leader} (the leader in epoch {world.nodes[leader].epoch}) requested truncating the metadata log "
+        f"controller {leader} (the leader in epoch {world.nodes[leader].epoch}) told this node to truncate its metadata log "
         f"to offset 3, which is below the high watermark {before}"
     )
     world.run(1_000)

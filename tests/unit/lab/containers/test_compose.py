@@ -132,7 +132,7 @@ def test_one_cluster_is_selected_and_tools_are_not_brokers() -> None:
     }
     options, report = planned(**services)
     assert (options.nodes, options.topics) == ((NodeOptions(1, BOTH, {"PLAINTEXT": 7000}),), ())
-    assert "are not started: west." in str(report.warnings)
+    assert "belong to another Kafka cluster: west." in str(report.warnings)
     options = planned(service="west", **services).options
     assert (options.nodes, options.topics) == ((NodeOptions(1, BOTH, {"PLAINTEXT": 7001}),), (NewTopic("w"),))
 
@@ -276,7 +276,7 @@ def test_redpanda_seeds_form_one_cluster_with_a_registry() -> None:
     assert {node.node_id: node.ports for node in options.nodes} == {0: {"PLAINTEXT": 7000}, 5: {"PLAINTEXT": 7001}}
     assert (options.schema_registry_port, options.kafka_version) == (7082, None)
     warnings = " ".join(report.warnings)
-    assert "Service a runs as a Kafka broker instead of Redpanda" in warnings and "setup is not run" in warnings
+    assert "KafkaLab replaces Redpanda with a Kafka broker for service a" in warnings and "setup is not run" in warnings
 
 
 def test_apicurio_is_the_registry_unless_there_is_another() -> None:

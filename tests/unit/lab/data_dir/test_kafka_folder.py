@@ -115,7 +115,10 @@ def write_partition(folder: Path) -> None:
         ),
         ({"voters": [7], "brokers": [1]}, "belongs to broker 1 of an Apache Kafka cluster, which cannot start without controller 7"),
         ({"voters": [1], "brokers": [2, 3]}, "belongs to controller 1 of an Apache Kafka cluster; the records are on brokers 2, 3"),
-        ({"voters": [1], "brokers": [1], "log_dirs": 2}, "is only one of the 2 log directories that Apache Kafka node 1 needs"),
+        (
+            {"voters": [1], "brokers": [1], "log_dirs": 2},
+            "is incomplete: Apache Kafka node 1 needs 2 log directories, and this is only one of them",
+        ),
     ],
 )
 def test_a_partial_cluster_directory_is_rejected_with_a_description(shape: dict[str, list[int]], said: str, tmp_path: Path) -> None:
@@ -143,7 +146,7 @@ def test_one_of_several_log_directories_is_rejected_and_one_that_was_only_format
     found = find_kafka_node(tmp_path)
     assert found is not None and [node.node_id for node in found.nodes] == [5]
     write_partition(tmp_path)
-    with pytest.raises(HostError, match="is one of several log directories of Apache Kafka node 5"):
+    with pytest.raises(HostError, match="Apache Kafka node 5 stores it in another log directory"):
         find_kafka_node(tmp_path)
 
 

@@ -90,7 +90,7 @@ def test_a_kill_ends_the_wait_for_a_start(lab: Lab) -> None:
         ({"program": "../x"}, "at most 64 characters"),
         ({"plugins": "no such folder"}, "plugin directory .*no such folder does not exist"),
         ({"kafka_home": "no such folder"}, "Apache Kafka 4 or newer"),
-        ({"config": {"listeners": "http://127.0.0.1:0"}}, "port instead of the listeners config"),
+        ({"config": {"listeners": "http://127.0.0.1:0"}}, "listeners config cannot be changed"),
     ],
 )
 def test_a_rejected_start_leaves_no_program(lab: Lab, arguments: dict[str, Any], complaint: str) -> None:

@@ -158,7 +158,7 @@ def test_nodes_are_not_looked_for_in_other_log_directories(tmp_path: Path) -> No
     for fewer in (1, 2):
         with pytest.raises(
             HostError,
-            match=rf"3 log directories per node, which cannot be reduced to {fewer}\. Set the number of log directories to 3 or more, ",
+            match=rf"3 log directories per node\. You cannot reduce this number to {fewer}\. Set it to 3 or more, ",
         ):
             planned(three, log_dirs=fewer)
 

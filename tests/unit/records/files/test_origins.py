@@ -112,7 +112,7 @@ def test_json_rewritten_by_redpanda_console_raises_a_warning(checked):
     ids=["console", "kcat"],
 )
 def test_decoded_data_needs_a_format(checked, content):
-    with pytest.raises(FormatError, match="exported this record in decoded form"):
+    with pytest.raises(FormatError, match="decoded this record from"):
         checked(content)
     assert checked(content, value_format=FormatChoice(FormatKind.JSON)).preview[0].value == b'{"n":7}'
 

@@ -166,7 +166,7 @@ def test_a_single_object_of_another_schema_is_pointed_out(tmp_path):
 
 def test_without_a_schema_a_frame_is_named_and_json_or_protobuf_behind_it_is_shown():
     assert f"AWS Glue data with schema {VERSION}" in AUTOMATIC.decode(GLUE + b"\x0e").problem
-    assert "Apicurio data with schema 300" in AUTOMATIC.decode(APICURIO + b"\x0e").problem
+    assert "Apicurio data written with schema 300" in AUTOMATIC.decode(APICURIO + b"\x0e").problem
     assert AUTOMATIC.decode(GLUE_ZLIB + zlib.compress(b'{"seat": 7}')).data == {"seat": 7}
     for prefix in (GLUE + b"\0", APICURIO + b"\x03\x0a\x01M", b"\0\0\0\0\1\0"):
         assert AUTOMATIC.decode(prefix + b"\x08\x07\x12\x04text").data == {"1": 7, "2": "text"}

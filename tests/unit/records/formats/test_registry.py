@@ -133,7 +133,7 @@ def test_apicurio_names_the_protobuf_message_behind_a_short_id(registry):
 
 def test_a_long_id_is_not_looked_up_as_a_short_one(registry):
     registry.add("orders-value", AVRO)
-    assert "Apicurio data with schema 1." in open_format(registry.choice()).decode(b"\0" + (1).to_bytes(8) + b"\2\6").problem
+    assert "Apicurio data written with schema 1." in open_format(registry.choice()).decode(b"\0" + (1).to_bytes(8) + b"\2\6").problem
     assert not registry.requests
 
 

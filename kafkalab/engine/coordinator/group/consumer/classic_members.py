@@ -107,7 +107,11 @@ class ClassicMembers:
                 self._groups.await_heartbeat(group, after)
                 timeout_ms = after.rebalance_timeout_ms
                 self._groups.expire_later(
-                    "resync", group, after, timeout_ms, translatable("sent no SyncGroup for {ms} ms").format(ms=timeout_ms)
+                    "resync",
+                    group,
+                    after,
+                    timeout_ms,
+                    translatable("did not send a SyncGroup request within {ms} ms").format(ms=timeout_ms),
                 )
             respond(
                 {
