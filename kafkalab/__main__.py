@@ -33,8 +33,9 @@ def main() -> None:
 
 
 def _dispatch() -> None:
-    """Select the command to run from the executable's name, falling back to the first argument."""
-    # If Hypothesis is installed, kio imports it to register test strategies, which more than doubles a tool's run time.
+    """Use the executable's name to decide which command to run. If the name does not identify a command, use the first argument."""
+    # Prevent Hypothesis from being imported. Otherwise, kio would import it (if installed) to register test strategies, and a tool would
+    # take more than twice as long to run.
     sys.modules.setdefault("hypothesis", None)  # type: ignore[arg-type]
     program, *words = sys.argv
     # The launcher scripts in a bin directory pass their name as the first argument.

@@ -1,4 +1,4 @@
-"""Previously released definitions that KafkaLab no longer uses. They remain available to existing code through
+"""Definitions from earlier releases that KafkaLab itself no longer uses. Existing code can still access them through
 :mod:`kafkalab.compat.names`.
 """
 
@@ -69,6 +69,6 @@ def _captured_requests(connection: ConnectionLevel) -> list[Row]:
             history = _histories.setdefault(ring, RequestHistory())
             history.update(ring.read(history.cursor))
             rows += [row for row in history.rows if row.kind == "request" and (row.connection.address, row.client_id) == peer]
-    # The operating system reuses ports, so an earlier connection may have had the same address.
+    # Use only the latest connection. The operating system reuses ports, so an earlier connection may have had the same address.
     opened_ms = max((row.connection.opened_ms for row in rows), default=0.0)
     return [row for row in rows if row.connection.opened_ms == opened_ms]

@@ -51,7 +51,8 @@ def normalized(text: str) -> str:
 def read_number(text: str) -> Amount | None:
     """Parse a number such as 1000.5, 1e3, 1,000 or 1_000. Commas are thousands separators, so 1,5 is invalid.
 
-    The text is not normalized, because record filters use this function to distinguish numbers from strings.
+    The text is not normalized first. Record filters use this function to tell numbers from strings, and normalizing could make a string
+    look like a number.
     """
     text = text.replace("−", "-")
     if _GROUPED.fullmatch(text):
@@ -64,7 +65,7 @@ def read_number(text: str) -> Amount | None:
 def read_size(text: str, *, kilo: int = 1000) -> Amount | None:
     """Parse a byte size or a count, such as 1500, 1.5k, 10 MB or 1 GiB.
 
-    :param kilo: the multiplier between the units k, M, G and T. For Ki, Mi, Gi and Ti, it is always 1024.
+    :param kilo: the factor between consecutive units (k, M, G, T). The binary units (Ki, Mi, Gi, Ti) always use 1024.
     """
     if is_integer(text):
         return parse_integer(text)
@@ -122,8 +123,8 @@ def parse_size(text: str) -> int:
     if is_integer(text):
         return parse_integer(text)
     size = read_size(text)
-    # A decimal without a unit, such as "1.5" or "1.000", is ambiguous. Reading it as one byte would delete records if the value is used for
-    # retention.bytes.
+    # A decimal number without a unit, such as "1.5" or "1.000", is ambiguous. If it were read as one byte and used for retention.bytes,
+    # records would be deleted.
     is_ambiguous = isinstance(read_number(normalized(text)), Decimal)
     if size is None or is_ambiguous or not 0 <= size < _SIZE_MAX:
         raise ValueError(

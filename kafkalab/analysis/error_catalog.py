@@ -29,10 +29,11 @@ _NOT_FOUND: Final = frozenset({"UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID",
 class ErrorEntry:
     """The explanation of an error code. The fix depends on who sent the request, so each kind of sender has its own advice.
 
-    :param reasons: message templates for the cause. The first template whose placeholder values are all known is used.
+    :param reasons: message templates that describe the cause. They are tried in order, until one is found whose placeholders can all be
+        filled in.
     :param advice: the advice for the user's own application.
     :param setting: the client config to change, as named in the Java client.
-    :param command_advice: the advice for a cluster command, such as creating a topic.
+    :param command_advice: the advice to show when a cluster command (for example, creating a topic) fails with this error.
     :param write_advice: the advice for records that KafkaLab produces on the user's behalf.
     :param tool_hint: the hint for all command-line tools. Tool output is not translated.
     :param client_tool_hint: replaces ``tool_hint`` in the producer and consumer tools.
@@ -273,7 +274,7 @@ def reason_of(given: GivenError) -> str:
 def advice_of(given: GivenError, default: str = "") -> str:
     """Explain how an error affects the client, or how to fix the error.
 
-    :param default: the text to use instead of the generic advice if the catalog has no advice for this error.
+    :param default: the text to use if the catalog has no advice for this error. It replaces the generic advice.
     """
     if advice := _entry_of(given).advice or default:
         return advice
@@ -317,7 +318,8 @@ def _entry_of(given: GivenError) -> ErrorEntry:
     if RULE_NUMBER in dict(given.numbers):
         return _EMPTY
     if given.error == "NOT_ENOUGH_REPLICAS":
-        # Kafka also returns this code when a transaction cannot be verified. In that case, only the broker's error message is accurate.
+        # Kafka also returns this code when a transaction cannot be verified. The catalog's explanation would be wrong in that case, so rely
+        # on the broker's error message.
         numbers = {name: value for name, value in given.numbers if isinstance(value, int)}
         if numbers.get("in_sync", 0) >= numbers.get("min_insync_replicas", 0):
             return _EMPTY

@@ -62,7 +62,8 @@ class RestartableHost(ClusterProxy):
     If the cluster process has died, the cluster can be started again, optionally with different options. It can also be started again if
     startup failed before any node ran, for example because a port or directory was in use.
 
-    :param process: a child process that is already loading the engine. It is used the first time the cluster is started.
+    :param process: a child process that was started in advance and is already loading the engine. The cluster uses this process the first
+        time it starts.
     :param is_temporary: if the options specify no data directory, use a temporary directory instead of the user's default.
     """
 
@@ -113,8 +114,8 @@ class RestartableHost(ClusterProxy):
             except HostError as error:
                 self.failure = error
                 if not isinstance(error, ClusterStartError):
-                    # No node is running, so discard the host. This does not apply to a ClusterStartError, where the UI still needs the host
-                    # to show the nodes that did start.
+                    # No node is running, so discard the host. After a ClusterStartError, by contrast, the host is kept so that the UI can
+                    # show the nodes that did start.
                     self._host = None
                     host.close()
                 raise

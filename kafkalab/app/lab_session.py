@@ -20,11 +20,12 @@ from kafkalab.ui.model.cluster import ClusterModel
 
 
 class LabSession(Session):
-    """A session that supports every feature except demo traffic, and leaves the lab running on exit. The lab is not added to the saved
-    clusters.
+    """A UI session for a lab that is already running. It supports every feature except demo traffic. The lab keeps running when the app
+    exits, and is not added to the saved clusters.
     """
 
-    # Use object rather than str, because Qt would convert the reason to a plain string that cannot be translated.
+    # Declare the signal's argument as object rather than str. Otherwise, Qt would convert the translatable message to a plain string, which
+    # cannot be translated.
     _lab_ended = Signal(object)
 
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings, lab: RunningLab) -> None:
@@ -38,7 +39,9 @@ class LabSession(Session):
         self.gateway.finished.connect(self._command_finished)
 
     def programs_in_use(self) -> list[str]:
-        """The names of the running built-in clients. Closing the session does not affect the lab's other clients."""
+        """The names of the running built-in clients. Other clients of the lab are not listed, because closing the session does not affect
+        them.
+        """
         return sorted(program.spec.name for program in self.window.context.services.programs.all if program.is_alive)
 
     def _begin(self) -> None:
@@ -58,7 +61,7 @@ class LabSession(Session):
 
     def _end_all(self) -> None:
         self.host.close()
-        # A slow command keeps running in the lab's process, so the window can close without waiting for it.
+        # The window can close without waiting for a slow command, because the command continues to run in the lab's process.
         commands = threading.Thread(target=self.gateway.close, name="kafkalab-gateway-close", daemon=True)
         commands.start()
         commands.join(GOODBYE_TIMEOUT_S)

@@ -30,7 +30,7 @@ PRELOAD_GAP_MS: Final = 150
 _SLOW_MODULES: Final = ("kafkalab.lessons.reader", "kafkalab.app.lesson_window")
 """These modules are preloaded while the user chooses a lesson. They are imported one at a time, so the window can repaint in between."""
 _LATER: Final = Qt.ConnectionType.QueuedConnection
-"""Click handlers use a queued connection, because a handler may delete the window that was clicked."""
+"""The Qt connection type for click handlers. It is queued because a handler may delete the window that was clicked."""
 
 
 class LessonHost(QObject):
@@ -130,8 +130,8 @@ class LessonHost(QObject):
         self._endings = [*filter(threading.Thread.is_alive, self._endings), ended.end()]
 
     def _quit(self) -> None:
-        """Quit the app after the user has closed the lesson window. The hidden main window still asks for confirmation if clients are using
-        its cluster.
+        """Quit the app after the user has closed the lesson window. If clients are using the main window's cluster, the user is asked to
+        confirm, even though that window is hidden.
         """
         self.leave()
         self._home.close()

@@ -86,8 +86,8 @@ class DesktopApp(Session):
         self._listen_for_second_instance()
 
     def _listen_for_second_instance(self) -> None:
-        """Make this window discoverable by a second app instance that is started with the same directory."""
-        # Deferred until the window is visible, because Qt's network library is slow to import.
+        """Allow a second app instance to find this window if that instance is started with the same data directory."""
+        # Delay this import until the window is visible, because Qt's network library is slow to load.
         try:
             from kafkalab.ui.bridge.one_window import WindowSocket
         except ImportError as error:
@@ -154,8 +154,8 @@ class DesktopApp(Session):
             )
 
     def _end_all(self) -> None:
-        # Close the demo clients first, so that they can leave their group while the brokers are up. A slow command, such as a controlled
-        # shutdown, may still be running after this wait. That command fails when the cluster host closes.
+        # Close the demo clients first, so that they can leave their group while the brokers are up. The wait here may end before a slow
+        # command, such as a controlled shutdown, has finished. In that case, the command fails when the cluster host closes.
         commands = threading.Thread(target=self.gateway.close, name="kafkalab-gateway-close", daemon=True)
         commands.start()
         commands.join(GOODBYE_TIMEOUT_S)

@@ -48,7 +48,9 @@ if TYPE_CHECKING:
 _log = logging.getLogger(__name__)
 
 SIGNALS_CHECKED_MS: Final = 1_000
-"""The interval between checks for pending OS signals. While a cluster is open, its telemetry updates already cause more frequent checks."""
+"""The interval between checks for pending OS signals. While a cluster is open, signals are noticed sooner, because every telemetry update
+also triggers a check.
+"""
 
 
 @dataclass(eq=False)
@@ -112,7 +114,8 @@ class _Application:
             own = DesktopApp(self.app, Switcher(self.library, entry), self.settings, process)
             SavedRules(own)
             return own
-        # Do not grant full control if the user requested read-only access or a specific login.
+        # Attaching to a running lab normally gives the app full control of it. Connect as an ordinary client instead if the user requested
+        # read-only access or a specific login.
         try:
             lab = None if entry.is_read_only or entry.properties_file else lab_at(entry.address) or published_lab_at(entry.address)
             problem = "" if lab is None else why_incompatible(lab)
@@ -232,7 +235,7 @@ def run(
     import qasync
 
     app, settings = _set_up(settings_file, arguments, resets_window=resets_window)
-    # The client library logs every lost connection, but the UI already shows these disconnects with their real cause.
+    # Silence librdkafka, which logs every lost connection. The UI already shows these disconnects, along with their real cause.
     logging.getLogger("librdkafka").setLevel(logging.CRITICAL)
     library = library_beside(settings_file or settings_path())
     if isinstance(options, Attachment):

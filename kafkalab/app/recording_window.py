@@ -31,7 +31,9 @@ HIDDEN_MAX_MS: Final = 2_000
 
 
 class _RecordedHost(ForwardedCommands):
-    """Serves the recorded requests. This backend has no address, so the app never connects to a hostname taken from a recording file."""
+    """A backend that reads captured requests from a recording. It deliberately has no bootstrap address, so that a recording file cannot
+    make the app connect to a host.
+    """
 
     def __init__(self, recording: Recording) -> None:
         self.read_requests = recording.read_requests
@@ -54,11 +56,11 @@ class _RecordedHost(ForwardedCommands):
 class RecordingWindow(QObject):
     """A window that shows a recording at a given point in time.
 
-    If the recording is slow to load, the window opens immediately and seeks to the requested time later, unless the user has already
-    navigated elsewhere.
+    If the recording is slow to load, the window opens without waiting for it. The window seeks to the requested time later, unless the user
+    has navigated elsewhere by then.
 
-    :param at_ms: the time to show. Defaults to the recorded failure if there is one, then to the first scenario step, and finally to the
-        end of the recording.
+    :param at_ms: the time to show. The default is the time of the recorded failure. If there is no failure, the first scenario step is
+        shown. If there are no steps either, the end of the recording is shown.
     """
 
     closed = Signal()

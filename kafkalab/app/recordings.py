@@ -110,7 +110,9 @@ class Recordings(QObject):
 
 
 def _looks_like_recording(path: Path) -> bool:
-    """Whether a file appears to be a recording. A matching suffix is enough, so that opening a corrupt recording shows an error message."""
+    """Whether a file appears to be a recording. Any file with the right suffix qualifies, so that a corrupt recording produces an error
+    message instead of being ignored.
+    """
     from kafkalab.analysis.recording.file import SUFFIX, is_recording
 
     return path.suffix == SUFFIX or is_recording(path)

@@ -44,8 +44,8 @@ class SavedRules(QObject):
 
     def _save(self) -> None:
         if self._session.host.may_start:
-            # Stop saving, because the cluster process has died. Its rules have disappeared from the model, but the user did not delete
-            # them.
+            # Stop saving the rules, because the cluster process has died. The rules have disappeared from the model, but this must not be
+            # treated as a deletion by the user.
             self._stop_saving()
         rules = [state.rule for state in self._session.cluster.rules]
         if self._is_saving and rules != self._rules:

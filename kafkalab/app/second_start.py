@@ -21,7 +21,7 @@ from kafkalab.ui.theme.style import CHOICES, apply_theme, chosen_theme
 def with_free_folder(app: QApplication, options: ClusterOptions, settings: QSettings) -> ClusterOptions | None:
     """Return cluster options with a data directory that is not in use, asking the user for another directory if necessary.
 
-    Return None if the user chose to quit, or to switch to the app instance that is using the directory.
+    Return None if the user chooses either to quit or to switch to the app instance that is already using the directory.
     """
     while (holder := DirLock.holder(folder_of(options))) is not None:
         from kafkalab.ui.features.clusters.folder_in_use import Choice, FolderInUseDialog

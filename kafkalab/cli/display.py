@@ -1,4 +1,4 @@
-"""Checks that the UI can be shown. Without a display, Qt aborts the process."""
+"""Checks that a display is available before the UI starts, because Qt aborts the process if there is none."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The options and exit statuses of ``kafkalab exec``, which are shared with ``audit``.
+"""The options and exit statuses that ``kafkalab exec`` and ``audit`` have in common.
 
 The implementation is in :mod:`kafkalab.testing.execution`.
 """

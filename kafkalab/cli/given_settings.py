@@ -46,8 +46,7 @@ def with_settings(
         topics += [topic for topic in container.topics if all(topic.name != other.name for other in topics)]
         options = replace(options, cluster_id=container.cluster_id if options.cluster_id is None else options.cluster_id)
         is_of_container = has_listeners(container.settings) and LISTENERS not in given
-    # Expand variables only in the listener configs. The other configs are saved by the app, and must be saved with their variable
-    # references intact.
+    # Expand variables only in the listener configs. All other configs must keep their variable references, because the app saves them.
     listeners = {key: value for key, value in fill_variables(config).items() if key in LISTENER_KEYS}
     if is_of_container or lacks_listeners(listeners):
         config = with_derived_listeners(config | listeners, host=options.host, advertised_host=options.advertised_host)
@@ -57,11 +56,11 @@ def with_settings(
 
 
 def _warn_unused_log_dirs(config_file: Path) -> None:
-    """Warn if the config file points to formatted log directories, because their data will not be used.
+    """Warn if the config file points to log directories that are already formatted. The new cluster will not use the data in them.
 
     This command always creates its own cluster, even if Kafka is already running.
     """
-    # Read only regular files. If the path is a pipe, its contents have already been consumed.
+    # Read only regular files. A pipe has already been read once and cannot be read again.
     found = {key: value for key, value, _ in read_properties(config_file)} if config_file.is_file() else {}
     folders = [text.strip() for text in found.get("log.dirs", found.get("log.dir", "")).split(",")]
     if formatted := [text for text in folders if text and os.path.exists(Path(text, META_PROPERTIES_FILE))]:

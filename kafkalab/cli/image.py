@@ -89,7 +89,9 @@ def _number(values: Mapping[str, str], name: str) -> int | None:
 
 
 def _nodes(node: Mapping[str, str], brokers: int, on_zookeeper: bool) -> tuple[NodeOptions, ...]:
-    """Return the brokers, plus a separate node for the cluster metadata so that killing a broker in a test does not take it down."""
+    """Return the brokers, plus one node that stores the cluster metadata. That node is separate so that the metadata stays available when a
+    test kills a broker.
+    """
     if node.get("process.roles") in ("broker", "controller") or node.get("controller.quorum.voters", "").count("@") > 1:
         raise ConfigError(
             "",

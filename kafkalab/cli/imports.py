@@ -1,4 +1,4 @@
-"""Reduces the cost of a command's startup imports. This affects the whole process, so only the CLI uses it."""
+"""Speeds up the imports that run when a command starts. The optimizations affect the whole process, so only the CLI uses this module."""
 
 from __future__ import annotations
 

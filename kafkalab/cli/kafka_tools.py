@@ -46,7 +46,7 @@ def completion(shell: Annotated[str, typer.Argument(help="Shell: bash, zsh, fish
 
     if shell not in SHELLS:
         raise typer.BadParameter(f"{shell!r} is not one of {', '.join(SHELLS)}", param_hint="SHELL")
-    # Write bytes, because Git Bash rejects the CRLF line endings of Windows text mode.
+    # Write in binary mode. On Windows, text mode would produce CRLF line endings, which Git Bash rejects.
     typer.echo(script(shell) if shell == "powershell" else script(shell).encode(), nl=False)
 
 

@@ -1,6 +1,7 @@
 """``kafkalab lesson``: lists the lessons, runs a lesson in the terminal, or checks lessons against real clusters.
 
-The exit status is 1 if a lesson was not finished or failed its check, and 2 for an unknown lesson name or an invalid lesson file.
+The exit status is 1 if a lesson was left unfinished or failed its check. It is 2 if the lesson name is unknown or the lesson file is
+invalid.
 """
 
 from __future__ import annotations

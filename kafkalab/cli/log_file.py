@@ -45,7 +45,8 @@ def redirect_lost_stderr(path: Path) -> Path | None:
 def _has_usable_stderr() -> bool:
     """Whether stderr is a terminal, file or pipe.
 
-    If the app was launched from the desktop, stderr is missing or points to the null device or a systemd journal socket.
+    When the app is launched from the desktop, stderr is none of these. It is either missing, or connected to the null device or a systemd
+    journal socket.
     """
     try:
         mode = os.fstat(2).st_mode

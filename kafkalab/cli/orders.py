@@ -1,4 +1,4 @@
-"""Text commands for ``kafkalab serve --commands``. Every :class:`kafkalab.Lab` command is supported, one per line.
+"""Text commands for ``kafkalab serve --commands``. Each line holds one command. All :class:`kafkalab.Lab` commands are supported.
 
 Examples are ``isolate 1 2``, ``cut 1 clients``, ``delay 1 2 100 20``, ``kill 3`` and ``heal``. The response is one line: either ``OK``
 followed by the command, or ``ERROR`` followed by the command and the reason. A command that creates a rule appends the rule's number to the

@@ -139,7 +139,9 @@ def export_file(
     value_message: ValueMessage = "",
     registry: Registry = "",
 ) -> None:
-    """Export a topic's records to a file that can be imported byte for byte. The format options add a readable copy of the data."""
+    """Export a topic's records to a file. Importing the file restores them byte for byte. Use the format options to also include a readable
+    copy of the data.
+    """
     from kafkalab.cli import record_transfer
     from kafkalab.records.reading.query import RecordQuery
 
@@ -190,8 +192,8 @@ def _encoding(given: str) -> str:
 def _format(part: str, given: str, message: str, registry: str, bootstrap: str, topic: str) -> FormatChoice:
     """Parse a key or value format option.
 
-    A schema file is loaded immediately, so that any schema errors are reported up front. Otherwise, the export would silently omit the
-    human-readable copy of the data.
+    If the option names a schema file, the file is loaded immediately so that errors are reported up front. Otherwise, an invalid schema
+    would cause the export to silently omit the decoded data.
     """
     from kafkalab.cli.lab_registry import registry_of
     from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, automatic

@@ -42,8 +42,8 @@ ACCEPTABLE: Final = (
     *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES),
     *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON),
 )
-"""The import warnings that ``--accept`` can override. If the layout, delimiter or header row is ambiguous, the user must specify it with
-the corresponding option instead.
+"""The import warnings that ``--accept`` can override. Warnings about an ambiguous layout, delimiter or header row are not included. The
+user must resolve those with the corresponding option.
 """
 _NOTICE_EVERY_S: Final = 10.0
 _SUGGESTION_TIMEOUT_S: Final = 5.0

@@ -107,7 +107,7 @@ def _traced(host: ClusterHost, traces: bool) -> AbstractContextManager[None]:
 def _unwritable_reason(path: Path, *, overwrite: bool) -> str:
     """Explain why captured requests cannot be saved to a path, or return an empty string if they can.
 
-    The path is checked at startup, because discovering the problem on exit would lose all the captured requests.
+    The path is checked at startup. If an unusable path were not detected until exit, all the captured requests would be lost.
     """
     from kafkalab.analysis.requests.export import writer_for
 

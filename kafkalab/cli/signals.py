@@ -1,4 +1,4 @@
-"""Ctrl+C and SIGTERM handling for commands that clean up and report before exiting."""
+"""Handles Ctrl+C and SIGTERM for commands that need to clean up and print a report before they exit."""
 
 from __future__ import annotations
 

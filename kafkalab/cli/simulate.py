@@ -310,7 +310,7 @@ def _init_worker() -> None:
 
 
 def _exit_with_parent() -> None:
-    """Exit when the parent dies. Otherwise orphaned workers would keep every core busy until their seeds finish."""
+    """Exit when the parent dies. Otherwise, orphaned workers would keep every core busy until they finished their simulations."""
     if (parent := multiprocessing.parent_process()) is not None:
         parent.join()
         os._exit(EXIT_WRONG)

@@ -13,14 +13,14 @@ from kafkalab.lab.host import ClusterHost
 
 INTERVAL_S: Final = 0.1
 LINES_PER_INTERVAL_MAX: Final = 1_000
-"""The maximum number of requests printed per interval. Any additional requests are counted but not printed, because printing a request
-takes longer than handling it.
+"""The maximum number of requests printed per interval. Additional requests are only counted. The limit is needed because a broker can
+handle requests faster than they can be printed.
 """
 
 
 @contextmanager
 def tracing(host: ClusterHost, write: Callable[[str], None]) -> Iterator[None]:
-    """Print the host's captured requests from a background thread while the block runs."""
+    """A context manager that prints the host's captured requests. The printing runs in a background thread."""
     history = RequestHistory(keeps_rows=False)
     is_over = threading.Event()
 

@@ -15,7 +15,9 @@ if TYPE_CHECKING:
 
 
 def describe_acls(client: KafkaClient, wanted: AclFilter | None = None, *, node_id: int | None = None) -> list[Acl]:
-    """Fetch the ACLs that match a filter, or all ACLs, from a broker. Fails with SECURITY_DISABLED if there is no authorizer."""
+    """Fetch the ACLs that match a filter from a broker. Without a filter, fetch all ACLs. Fails with SECURITY_DISABLED if there is no
+    authorizer.
+    """
 
     def attempt() -> list[Acl]:
         response = client.send(node_id, ApiKey.DESCRIBE_ACLS, filter_body(wanted or AclFilter()))

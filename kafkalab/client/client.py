@@ -247,7 +247,7 @@ class KafkaClient:
     def retry_change(self, attempt: Callable[[], object], is_done: Callable[[Errors], bool], *, final: Collection[Errors] = ()) -> None:
         """Like :meth:`retry`, but for an operation that fails if it is applied twice, such as creating a topic.
 
-        :param is_done: a predicate that checks whether an error shows that an earlier attempt already succeeded. It is called only if an
+        :param is_done: takes an error, and returns True if the error means that an earlier attempt succeeded. It is called only if an
             attempt may have reached the cluster.
         """
         is_in_doubt = False

@@ -113,7 +113,8 @@ def own_values(client: KafkaClient, owner: str | int, names: Sequence[str]) -> d
 def has_own_values(client: KafkaClient, topic: str | None, values: Changes, *, node_id: int | None = None) -> bool:
     """Whether a topic's config overrides match ``values``. Does not retry.
 
-    If ``topic`` is None, the cluster-wide broker configs are checked instead. A value of None matches a config that is not overridden.
+    If ``topic`` is None, the cluster-wide broker configs are checked instead. In ``values``, None means that the config must not be
+    overridden.
     """
     kind, source = (
         (BROKER_RESOURCE, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) if topic is None else (TOPIC_RESOURCE, ConfigSource.TOPIC_CONFIG)

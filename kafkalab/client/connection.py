@@ -28,8 +28,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, ApiVersionsRequest, ApiVersionsResponse, BodyFor
 
 RESPONSE_SIZE_MAX: Final = 256 * 1024 * 1024
-"""The maximum response size. Any four ASCII letters decode to a larger size than this, so a reply from an HTTP or SSH server is rejected
-immediately.
+"""The maximum response size. Any four ASCII letters exceed this limit when they are read as a size prefix, so a reply from an HTTP or SSH
+server is rejected immediately.
 """
 CONNECT_TIMEOUT_S: Final = 5.0
 _API_VERSIONS_VERSION: Final = 3
@@ -37,8 +37,8 @@ _API_VERSIONS_VERSION: Final = 3
 SESSION_USED_SHARE: Final = 0.85
 """The fraction of the SASL session lifetime after which the client re-authenticates (KIP-368)."""
 _THROTTLES_CLIENTS_SINCE: Final = 2
-"""Brokers that support this ApiVersions version expect the client to wait out the throttle time (KIP-219, Kafka 2.0). Older brokers delay
-the response instead.
+"""If a broker supports this version of the ApiVersions API, it expects clients to pause for the throttle time (KIP-219, Kafka 2.0). Older
+brokers delay the response instead.
 """
 _TLS_ALERT: Final = b"\x15\x03"
 

@@ -13,11 +13,11 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor
 
 Results = Callable[[DecodedT], Iterable[HasErrorCode]]
-"""A function that returns the parts of a response to check for error codes."""
+"""A function that takes a response and returns the parts whose error codes should be checked."""
 
 
 def itself(response: Any) -> list[HasErrorCode]:
-    """Return the response itself as the only part to check for errors. Use this for APIs that have only a top-level error code."""
+    """Return the whole response as the only item to check for an error code. Use this for APIs that have only a top-level error code."""
     return [response]
 
 

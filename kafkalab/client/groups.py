@@ -87,7 +87,8 @@ def delete_offsets(
 
 def set_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartition, Committed | None]) -> None:
     """Commit offsets for a consumer group that has no active members. A value of None deletes the partition's offset."""
-    # Check that all partitions exist first. The coordinator would reject only the unknown partitions and commit the rest.
+    # First check that all partitions exist, to avoid a partial commit. The coordinator would reject the unknown partitions but still commit
+    # offsets for the others.
     client.retry(lambda: [client.partition(partition) for partition in offsets])
     with _translate_group_errors(group):
         commit_offsets(client, group, {partition: committed for partition, committed in offsets.items() if committed is not None})

@@ -1,4 +1,6 @@
-"""Credential files for the users of a secure cluster, and code snippets that read them. The snippets contain no secrets."""
+"""Generates credential files for the users of a secure cluster, and code snippets that read these files. The snippets contain no
+secrets.
+"""
 
 from __future__ import annotations
 
@@ -158,7 +160,7 @@ LIBRARIES: Final = {"Python": "confluent-kafka", "Java": "kafka-clients", "Go": 
 def languages_for(protocol: str) -> list[str]:
     """Return the languages that have a code snippet for the given security protocol.
 
-    CLI tools are always included, because their config file is generated for every protocol.
+    The result always includes the CLI tools, because their config file can be generated for any protocol.
     """
     return [language for language in CODE_LINES if protocol == PROTOCOL or language not in LIBRARIES]
 

@@ -29,7 +29,8 @@ MAX_TIMESTAMP_FROM: Final = 7
 class ListedOffset(NamedTuple):
     """The result of an offset lookup.
 
-    Both fields are -1 if there is no record at or after the timestamp. ``timestamp_ms`` is also -1 for the earliest and latest offsets.
+    Both fields are -1 if there is no record at or after the timestamp. ``timestamp_ms`` is also -1 when looking up the earliest or latest
+    offset.
     """
 
     offset: int

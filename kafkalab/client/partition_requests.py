@@ -41,7 +41,7 @@ def by_partition(topics: Iterable[Any], name: str = "name") -> dict[TopicPartiti
 
 
 def error_of(result: HasErrorCode) -> BrokerError | None:
-    """The error in a response or response entry, including the broker's message if the API provides it."""
+    """Return the error reported by a response or by one of its entries. The broker's error message is included if the API provides one."""
     return BrokerError(Errors.of(result.error_code), getattr(result, "error_message", None)) if result.error_code else None
 
 
@@ -85,8 +85,8 @@ def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask
                 record(by_partition(ask(leader, led)))
             except ConnectionFailed as e:
                 failures.update(dict.fromkeys(led, e))
-        # Raise an unknown partition error only if there is no other error. The client retries that error only briefly, so raising it would
-        # also cut short the retries for the other partitions.
+        # Give unknown partition errors the lowest priority. The client soon stops retrying after such an error, so raising it would also
+        # end the retries for the other partitions.
         for failure in sorted(filter(may_pass, failures.values()), key=_is_unknown):
             raise failure
 

@@ -16,7 +16,8 @@ Plan = Mapping[TopicPartition, Sequence[int]]
 def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: int | None = None) -> dict[TopicPartition, tuple[int, ...]]:
     """Return new replica lists for the partitions that need to change.
 
-    The first priority is to spread each partition across racks, followed by balancing replicas and then leaders across brokers.
+    The goals, in order of priority, are to spread each partition across racks, to balance replicas across brokers, and to balance leaders
+    across brokers.
 
     :param racks: maps each usable broker to its rack. Replicas are moved off any broker that is not listed.
     :param replication_factor: the new replication factor, or None to keep each partition's current factor.

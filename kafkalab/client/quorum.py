@@ -36,7 +36,7 @@ _UPGRADE: Final = 1
 def ask_controller(client: KafkaClient, api_key: Api[BodyT, Any], body: BodyFor[BodyT], *, done: Errors | None = None) -> None:
     """Send a controller request whose response has a single error code.
 
-    ``done`` is the error code that indicates that the change has already been applied.
+    If the controller returns the error code given in ``done``, the change has already been applied, so no exception is raised.
     """
     try:
         client.retry(lambda: checked(client.send(client.controller(), api_key, body)))
@@ -66,7 +66,7 @@ def upgrade_body(client: KafkaClient, levels: Mapping[str, int]) -> UpdateFeatur
 def let_voters_change(client: KafkaClient) -> None:
     """Enable voter set changes by upgrading kraft.version from 0 to 1, if necessary.
 
-    The request is retried, because the voters take a few seconds to report that they support version 1.
+    The request is retried, because the voters take a few seconds to report that they support kraft.version 1.
     """
     body = upgrade_body(client, {KRAFT_VERSION_FEATURE: 1})
     deadline = time.monotonic() + client.timeout_s
@@ -111,8 +111,8 @@ def remove_voter(client: KafkaClient, node_id: int) -> None:
         text = translatable("Controller {node_id} is not a voter. Current voters: {ids}.")
         raise VoterError(text.format(node_id=node_id, ids=", ".join(map(str, sorted(voters)))))
     if len(voters) == 1:
-        # Check this on the client side. The leader would return VOTER_NOT_FOUND, which would wrongly suggest that the voter had already
-        # been removed.
+        # Reject the removal of the last voter on the client side. The leader would respond with VOTER_NOT_FOUND, which wrongly suggests
+        # that the voter has already been removed.
         raise VoterError(translatable("This controller is the only voter. Add another controller first."))
     body: RemoveRaftVoterRequest.Body = {"cluster_id": None, "voter_id": node_id, "voter_directory_id": voters[node_id]}
     ask_controller(client, ApiKey.REMOVE_RAFT_VOTER, body, done=Errors.VOTER_NOT_FOUND)

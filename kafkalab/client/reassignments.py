@@ -141,7 +141,9 @@ def election_request(client: KafkaClient, partitions: Iterable[TopicPartition] |
 
 
 def elect_leaders(client: KafkaClient, partitions: Iterable[TopicPartition] | None, *, unclean: bool) -> None:
-    """Run a preferred leader election for the partitions that need one. With ``unclean``, any live replica can be elected instead."""
+    """Run a preferred leader election for the partitions that need one. If ``unclean`` is set, run an unclean election instead, in which
+    any live replica can become the leader.
+    """
     body = election_request(client, partitions, unclean=unclean)
 
     def attempt() -> None:

@@ -155,12 +155,12 @@ class ClusterAccess:
     bootstrap_servers: str = ""
     security: ClientSecurity = PLAINTEXT
     protocol: str = PROTOCOLS[0]
-    """The security protocol of the address that is shown to the user. KafkaLab's own clients may use a different listener."""
+    """The security protocol for the address that users are told to connect to. KafkaLab's own clients may use a different listener."""
     properties_file: Path | None = None
     """The config file that Kafka's tools need to connect to the user-facing address."""
     login: Login | None = None
     """The admin user's credentials, if KafkaLab created the cluster's users."""
     own_properties_file: Path | None = None
-    """The config file that Kafka's tools need to connect to :attr:`bootstrap_servers`, if that address belongs to the listener reserved for
+    """The client config file for Kafka's tools. It is needed when :attr:`bootstrap_servers` points to the listener that is reserved for
     KafkaLab's own clients.
     """

@@ -234,7 +234,8 @@ class ShareConsumer:
         return acquired
 
     def _fetch(self, node_id: int, wanted: dict[_Key, TopicPartition], wait_s: float) -> list[AcquiredRecord]:
-        # Put the session back only if the request succeeds. After a failure, its epoch is unknown, so it cannot be reused.
+        # Remove the session from the cache, and put it back only if the request succeeds. After a failure, the session epoch is unknown, so
+        # the session cannot be reused.
         session = self._sessions.pop(node_id, None) or _LeaderSession()
         response = self._client.send(
             node_id,
@@ -293,7 +294,8 @@ class ShareConsumer:
             self._failure = BrokerError(Errors.CORRUPT_MESSAGE, f"{partition}: {e}")
             return
         if counts:
-            # The remaining acquired offsets are gaps. They hold transaction markers, or their records were removed by compaction.
+            # The remaining acquired offsets have no records, so treat them as gaps. Either they hold transaction markers, or compaction has
+            # removed their records.
             self._unsent.setdefault(partition, {}).update(dict.fromkeys(counts, AcknowledgeType.GAP))
 
     # --- acknowledging ---------------------------------------------------------------------------

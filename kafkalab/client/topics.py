@@ -68,7 +68,9 @@ def creation_request(
     configs: Mapping[str, str],
     assignment: Sequence[Sequence[int]] = (),
 ) -> CreateTopicsRequest.Body:
-    """Build a CreateTopics request. A value of -1 selects the broker's default, or the value implied by ``assignment``."""
+    """Build a CreateTopics request. If the partition count or replication factor is -1, the broker derives it from ``assignment`` or uses
+    its default.
+    """
     topic: CreateTopicsRequest.Topic.Body = {
         "name": name,
         "num_partitions": partitions,

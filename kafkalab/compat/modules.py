@@ -39,8 +39,8 @@ def _translate(module: str, table: Mapping[str, str]) -> str:
 class MovedModuleImporter:
     """A finder and loader for ``sys.meta_path``.
 
-    A module's old and new paths resolve to the same object, so ``isinstance`` and patching work across both paths. An old package path
-    resolves to a proxy, because the package's modules may have moved to different packages.
+    Importing a module by its old or its new path gives the same object, so ``isinstance`` and patching work with either path. Importing a
+    package by its old path gives a proxy, because its modules may now be spread over several packages.
     """
 
     def find_spec(self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None) -> ModuleSpec | None:

@@ -53,8 +53,8 @@ def deprecated_names(module: str) -> Callable[[str], Any]:
 
 
 def deprecated_property(name: str, replacement: str) -> property:
-    """Return a property that stands in for a removed field. It computes its value by calling the function of the same name in the
-    :data:`RETIRED` module.
+    """Return a property that replaces a removed field. The property gets its value from a function in the :data:`RETIRED` module that has
+    the same name as the field.
     """
 
     def get(owner: object) -> Any:

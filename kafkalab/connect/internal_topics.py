@@ -1,5 +1,5 @@
-"""Finds and tails the internal topics of a Kafka Connect worker group. Neither the group metadata nor the REST API exposes the
-topic names.
+"""Finds and tails the internal topics of a Kafka Connect worker group. The topics have to be discovered, because neither the group metadata
+nor the REST API exposes their names.
 """
 
 from __future__ import annotations

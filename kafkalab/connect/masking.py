@@ -12,8 +12,8 @@ from kafkalab.engine.common.texts import translatable
 
 PLUGIN_SETTING: Final = "connector.class"
 QUOTED_LENGTH_MIN: Final = 4
-"""Passwords shorter than this are not masked in free text. Doing so would also mask parts of ordinary words, which would make the password
-easy to guess.
+"""Passwords shorter than this are not masked in free text. Masking a short password would also mask matching parts of ordinary words, and a
+reader could guess the password from those gaps.
 """
 _PLACEHOLDER: Final = re.compile(r"\$\{[^}]*\}")
 """Matches a secret placeholder, which is resolved by the worker's config provider."""
@@ -41,8 +41,8 @@ def unmasked(edited: str, original: str) -> str:
 
 
 class PasswordMasker:
-    """Detects passwords based on the config's name, its type in the plug-in's ConfigDef, or where the text appears within a config
-    value.
+    """Detects passwords. A config is recognized as a password by its name or by its type in the plug-in's ConfigDef. A password embedded in
+    a longer value is recognized by the text around it.
     """
 
     def __init__(self) -> None:

@@ -33,7 +33,7 @@ _MALFORMED: Final = (ValueError, OverflowError, TypeError, KeyError, AttributeEr
 
 
 class Store(StrEnum):
-    """One of Connect's internal topics. The value is the client id suffix that workers use for the topic.
+    """Identifies one of Connect's internal topics. The enum value is the suffix of the client id that workers use to access the topic.
 
     The config topic is listed first, because the configs are needed to determine which passwords to mask.
     """
@@ -61,13 +61,13 @@ class _Kept(NamedTuple):
     change: ConnectChange
     plugin: str = ""
     settings: Mapping[str, str] = {}
-    """The connector configs to display with this change. Passwords are not masked until the history is read, so that the latest plug-in
-    definitions can be used.
+    """The connector configs to display with this change. Passwords are masked later, when the history is read, so that masking can use the
+    latest plug-in definitions.
     """
 
 
 def store_of(record: ListedRecord) -> Store | None:
-    """Identify the internal topic that a record belongs to, based on the record's format."""
+    """Determine from a record's format which internal topic it belongs to."""
     key = (record.key or b"").decode(errors="replace")
     with suppress(*_MALFORMED):
         if _STATUS_KEY.fullmatch(key):
@@ -86,7 +86,7 @@ def _source_partition(key: str) -> tuple[str, str]:
 
 
 class ConnectReplay:
-    """Connect state rebuilt from records. Passwords are held in plain text; only :meth:`history` masks them."""
+    """The Kafka Connect state, rebuilt by replaying records. Passwords are held in plain text, and only :meth:`history` masks them."""
 
     def __init__(self) -> None:
         self.worker_ids: set[str] = set()

@@ -46,7 +46,9 @@ class SettingVerdict(msgspec.Struct, frozen=True):
 
 
 class ValidatedSetting(msgspec.Struct, frozen=True):
-    """A config validation result. A plug-in may validate a config without defining it, or define a config without validating it."""
+    """The validation result for one config. Either field can be None, because a plug-in may validate a config without defining it, or
+    define a config without validating it.
+    """
 
     definition: SettingDefinition | None = None
     value: SettingVerdict | None = None
@@ -148,7 +150,7 @@ class WorkerApi(WorkerRest):
     def reset_offsets(self, name: str) -> None:
         """Reset a connector's offsets.
 
-        Connect requires the connector to be stopped first. Its previous state is restored afterwards.
+        Connect requires the connector to be stopped first. Afterwards, the connector is returned to its previous state.
         """
 
         def statuses() -> _Statuses:

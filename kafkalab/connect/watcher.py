@@ -48,7 +48,7 @@ class WorkerGroupInfo(NamedTuple):
     """The connector currently displayed."""
     logins: Mapping[str, Login | None] = {}
     """The REST credentials of the workers that KafkaLab started, keyed by URL. The credentials are never sent to other URLs, because any
-    client can impersonate a worker.
+    client could pose as a worker and advertise its own URL.
     """
 
 
@@ -142,7 +142,7 @@ class ConnectWatcher:
             except WorkerError as error:
                 connectors, problem = connectors or list(state.connectors.values()), problem or str(error)
         self._load_password_keys(state, {*self._replay.plugins(), *(known.plugin for known in connectors)})
-        # Register the passwords from all current and previous configs, so that they are masked in stack traces.
+        # Tell the masker about the passwords in all current and previous configs, so that it can also hide them in stack traces.
         for connector in connectors:
             self._masker.settings(connector.plugin, connector.settings)
         history = self._replay.history(self._masker) if has_news or len(self._masker.typed) != known_plugins else state.history
@@ -154,7 +154,7 @@ class ConnectWatcher:
     def _check_worker(self, url: str, sighting: WorkerGroupInfo) -> tuple[ConnectWorker, float]:
         """Contact a worker and check that it belongs to this Kafka cluster.
 
-        The check is needed because a remote worker may advertise ``localhost``, where an unrelated worker could be listening.
+        A remote worker may advertise ``localhost``. On this machine, that address could belong to an unrelated worker.
         """
         now = time.monotonic()
         if parse_url(url) is None:

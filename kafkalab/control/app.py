@@ -36,9 +36,10 @@ if TYPE_CHECKING:
 _log = logging.getLogger(__name__)
 
 CALLS_MAX: Final = 32
-"""The maximum number of concurrent API calls. The limit applies separately to commands, queries and calls that wait for a condition.
+"""The maximum number of concurrent API calls of each kind. The three kinds are commands, queries, and calls that wait for a condition.
 
-The limits are separate so that waiting calls cannot use up all the slots and block the command they are waiting for.
+With a shared limit, calls that wait for a condition could use up all the slots. The command that would satisfy the condition could then not
+run.
 """
 _CAPTURE_NOTICE: Final = "Request capture is now on. To include earlier requests and their findings, start with kafkalab serve --capture."
 

@@ -1,7 +1,7 @@
 """Generates test code that reproduces a fault rule. The generated tests control the lab through its HTTP API.
 
-The tests have the same steps as the pytest version in :mod:`kafkalab.engine.faults.as_test`. Names that come from Kafka clients are emitted
-only inside JSON strings.
+The generated tests follow the same steps as the pytest version in :mod:`kafkalab.engine.faults.as_test`. Names supplied by Kafka clients
+appear in the generated code only as JSON string literals.
 """
 
 from __future__ import annotations

@@ -31,8 +31,8 @@ VERSION_MISMATCH: Final = translatable(
 )
 _SUFFIX: Final = ".kafkalab-lab"
 _OWNER_NOTE: Final = "lab"
-"""The marker that a lab writes to its lock file. It distinguishes a lab from other processes, which briefly take the same lock when they
-check for stale entries.
+"""The marker that a lab writes to its lock file to show that the lock is held by a lab. Other processes also take the lock briefly, when
+they check for stale entries.
 """
 
 
@@ -96,7 +96,9 @@ def running_labs() -> list[RunningLab]:
 
 
 def lab_at(bootstrap_servers: str) -> RunningLab | None:
-    """Return the running lab that had a broker at one of the given addresses when it started, or None."""
+    """Find a running lab by broker address, or return None. The given addresses are compared with the addresses that each lab had at
+    startup.
+    """
     wanted = normalized_addresses(bootstrap_servers)
     return next((lab for lab in reversed(running_labs()) if wanted & normalized_addresses(lab.bootstrap_servers)), None)
 

@@ -138,7 +138,7 @@ class LabMirror(ClusterProxy):
 
     def _follow_stream(self) -> None:
         layouts: Layouts | None = None
-        # Reads have no timeout, because a lab inside a test process may be suspended in a debugger.
+        # Read without a timeout. The lab may be running inside a test process that is paused in a debugger.
         with self._client.open("stream") as response:
             for message in read_messages(response):
                 if self._end_reason:

@@ -86,8 +86,8 @@ class Operation:
 
     @property
     def argument_descriptions(self) -> dict[str, str]:
-        """The argument descriptions, keyed by name. An argument has a description if it is a network endpoint or is documented in the
-        method's docstring.
+        """The argument descriptions, keyed by name. They come from the method's docstring. Network endpoint arguments get a default
+        description, and other undocumented arguments are omitted.
         """
         parameters = self.definition.parameters if isinstance(self.definition, Command) else ()
         endpoints = {parameter.name: "a node ID, `clients` or `zookeeper`." for parameter in parameters if parameter.kind is Kind.PARTY}

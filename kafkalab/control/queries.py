@@ -1,4 +1,6 @@
-"""The queries that exist only in the HTTP API. Most are HTTP equivalents of ``Lab`` properties, or of ``Lab`` methods that write files."""
+"""Queries that are defined only for the HTTP API. Most of them stand in for a ``Lab`` property, or for a ``Lab`` method that writes a
+file.
+"""
 
 from __future__ import annotations
 
@@ -173,7 +175,7 @@ class ControlQueries:
     def schema_registry(self) -> dict[str, str]:
         """Return the schema registry's ``url``, and ``basic.auth.user.info`` if it needs a login. Empty if the registry is off."""
         config = self._cluster.schema_registry_config() if self._cluster.schema_registry_url else {}
-        # Include the password only if the API listens on loopback, because it is also the Kafka super user's password.
+        # The registry password is also the Kafka super user's password, so include it only if the control API listens on loopback.
         return {name: value for name, value in config.items() if name == "url" or self._service.is_loopback}
 
     @query()
@@ -183,7 +185,9 @@ class ControlQueries:
 
     @query()
     def uncommitted(self, group: str | None = None) -> list[seeding.SeededRecord]:
-        """Return the records written by ``seed`` that a group has not committed. If no group is given, a commit by any group counts."""
+        """Return the seeded records (see ``seed``) whose offsets the group has not committed. If no group is given, return the records that
+        no group has committed.
+        """
         return seeding.uncommitted(self._cluster, self._seeded, group)
 
 

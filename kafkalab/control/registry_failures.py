@@ -45,8 +45,8 @@ class FailureReporter:
         self._windows: Recent[tuple[int, str], tuple[float, int]] = Recent()  # The end time and failure count for each rate limit window
 
     def report(self, request: Request, error: RegistryError) -> None:
-        """Report a failed request if it is relevant. Call this before sending the response, because the client may exit as soon as it
-        receives the error.
+        """Emit a telemetry event if a schema was rejected or not found. Call this before sending the response, because the client may exit
+        as soon as it receives the error.
         """
         if is_built_in(_software_name(request)):
             return
@@ -92,7 +92,7 @@ def _software_name(request: Request) -> str:
 
 
 def _explain(error: RegistryError) -> tuple[str, str]:
-    """Return the direction (backward or forward) in which the compatibility check failed, if any, and the reason that the schema was
+    """Return the direction of the failed compatibility check (backward or forward, if applicable) and the reason why the schema was
     rejected.
     """
     if not isinstance(error, IncompatibleSchema):

@@ -82,7 +82,9 @@ class RegistryService:
             self._save_state(enabled=False)
 
     def note_ready(self, timeout_s: float) -> None:
-        """Start the registry when the cluster first becomes ready, if the registry was requested or was enabled in the previous run."""
+        """Called when the cluster becomes ready. The first call starts the registry if the user requested it or if it was enabled in the
+        previous run.
+        """
         with self._lock:
             if not self._is_due:
                 return
@@ -165,7 +167,7 @@ class RegistryService:
         from kafkalab.control.registry_failures import FailureReporter
         from kafkalab.registry.store import Store
 
-        # Reuse the store if the listener is restarted, because the store may be tracking a write whose outcome is still unknown.
+        # Reuse the store when the listener restarts. The store may still need to find out whether an earlier write succeeded.
         if self._store is None:
             level = self.cluster.options.schema_registry_compatibility
             self._store = Store(self.cluster.admin.open_client(STORE_TIMEOUT_S), self.cluster.replicas, self._report, level)

@@ -99,7 +99,7 @@ class ControlService:
     def note_ready(self) -> None:
         """Save the cluster's initial state for :meth:`reset`. The state is saved only the first time the cluster becomes ready."""
         if not self.is_ready and self._cluster_options.data_dir is None and not self._cluster_options.zookeeper:
-            # If this call fails because of a fault, reset() will be unavailable, but the cluster is still usable.
+            # An injected fault can make this call fail. Ignore the error, because the cluster is still usable without reset().
             with suppress(HostError):
                 self._reset = ClusterReset(self.cluster, self.cluster.hub, self._supervisor)
         self.is_ready = True

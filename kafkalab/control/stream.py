@@ -57,8 +57,8 @@ class TelemetryStream:
         yield encode_message(StreamMessage(_encoded(self._current_state(reader)), facts, current_layouts()))
         while True:
             await asyncio.sleep(FRAME_INTERVAL_S)
-            # Send the frame even if it is empty. The client relies on it to know that it has received all the changes caused by its last
-            # command.
+            # Send the frame even if it is empty. The frame tells the client that all changes caused by its last command have been
+            # delivered.
             message = StreamMessage(_encoded(_next_frame(reader)))
             if self._service.cluster.node_ids != facts.node_ids:
                 message.facts = facts = self._facts()

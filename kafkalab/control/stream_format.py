@@ -1,6 +1,7 @@
 """The wire format of the telemetry stream: MessagePack messages, each preceded by its length.
 
-Messages contain only data. They are decoded into fixed types, and frames are validated in the same way as the frames of a recording.
+Messages contain only data, never code. They are decoded into a fixed set of types, and their frames are validated in the same way as frames
+in a recording.
 """
 
 from __future__ import annotations

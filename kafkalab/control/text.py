@@ -51,8 +51,8 @@ def _text(result: object) -> str:
             footer = [f"{result.total:,} requests match. For the next page, add after={result.next}"] if result.next else []
             return _text([*map(line_of, result.requests), *footer])
         case TopicLedger():
-            # Adjust the wording here rather than in the ledger. The ledger's own text is also used in replies to text commands, which
-            # scripts parse.
+            # Change the wording here instead of in the ledger. The ledger's text must not change, because it also appears in text command
+            # replies that scripts parse.
             return str(result).replace("at least 0 ", "0 known to be ")
         case ClusterSnapshot():
             return _cluster(result)

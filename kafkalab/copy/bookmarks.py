@@ -1,6 +1,7 @@
 """Bookmarks record how far each partition has been copied.
 
-They are stored with a consumer group's committed offsets on the target cluster, so there is no local state to lose.
+Bookmarks are stored on the target cluster, alongside a consumer group's committed offsets. This avoids keeping local state, which could be
+lost.
 """
 
 from __future__ import annotations
@@ -14,9 +15,7 @@ from kafkalab.client.groups import Committed, commit_offsets, committed_offsets
 from kafkalab.engine.common.ids import TopicPartition
 
 GROUP_PREFIX: Final = "kafkalab-copy-"
-"""The prefix for the id of the consumer group that stores the copy progress. The full group id is this prefix followed by the source
-cluster id.
-"""
+"""The prefix of the group id under which copy progress is stored. The source cluster id is appended to it."""
 FORMAT: Final = 1
 
 
@@ -30,7 +29,9 @@ class Bookmark(NamedTuple):
     topic_ids: str
     """The source and target topic ids, which change when a topic is deleted and recreated."""
     is_created: bool
-    """Whether the target topic was created by a copy operation. If not, its configs are never modified."""
+    """Whether the target topic was created by a copy operation. A copy never modifies the configs of a topic that was created in another
+    way.
+    """
     producer_id: int
     producer_epoch: int
     source_start: int

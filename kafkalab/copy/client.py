@@ -1,4 +1,4 @@
-"""A Kafka client that waits for quota throttling to end instead of timing out."""
+"""A Kafka client that does not time out when a quota throttles it. It waits for the throttling to end."""
 
 from __future__ import annotations
 

@@ -1,10 +1,11 @@
 """Compares a copied partition with its source, record by record. The same pass translates source offsets to target offsets.
 
-On the target, a copied record's producer sequence number gives its index in the copy, even if records are deleted or other producers write
-to the partition. Source records carry no such index, so the comparison assumes the lowest index that each record could have.
+Each copied record has an index, which is its position in the order of copying. On the target, the producer sequence number gives this
+index, even if records are deleted or other producers write to the partition. On the source, the index is not stored, so the comparison
+assumes the lowest possible index for each record.
 
-Offset translation is exact if the source still has every copied record, or if its offsets have no gaps. Otherwise, a translated offset can
-be too low, but never too high.
+Offset translation is exact if the source still has every copied record, or if the source offsets have no gaps. Otherwise, a translated
+offset can be too low, but never too high.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ class PartitionComparison:
     """The target offset for each requested source offset."""
     source_count: int = 0
     target_count: int = 0
-    """The number of copied records that still exist on the source and on the target, respectively."""
+    """How many of the copied records still exist on the source (``source_count``) and on the target (``target_count``)."""
     foreign_count: int = 0
     """The number of records from other producers that are interleaved with the copied records."""
     has_new_timestamps: bool = False
@@ -42,7 +43,7 @@ class PartitionComparison:
     def run(self, offsets: Collection[int], on_step: Callable[[int], None]) -> None:
         """Compare the partition and translate ``offsets``.
 
-        :param on_step: called with the source offset between batches. It may raise an exception to abort.
+        :param on_step: called between batches. It receives the current source offset, and may raise an exception to abort the comparison.
         :raises SidesDiffer: at the first difference.
         """
         self._index = 0
@@ -57,7 +58,7 @@ class PartitionComparison:
                 self._compare(batch)
         while self._asked:
             self._translate_next()
-        # Check the rest of the target, because a duplicate may follow the last record.
+        # Read the remaining records on the target, because there may be a duplicate after the last expected record.
         self._seek(self.transfer.bookmark.copied)
 
     def _source_batches(self) -> Iterator[ReadBatch]:
@@ -100,7 +101,8 @@ class PartitionComparison:
         target.
         """
         bookmark = self.transfer.bookmark
-        # There cannot be more records left than source offsets. This gives a lower bound for the record's index in the copy.
+        # Every remaining record takes up at least one source offset. Subtracting the number of remaining offsets from the number of copied
+        # records therefore gives a lower bound for this record's index in the copy.
         self._index = max(self._index, bookmark.copied - max(0, bookmark.source_end - offset))
         self._seek(self._index)
         return (

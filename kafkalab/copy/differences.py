@@ -70,7 +70,7 @@ class LogRange(NamedTuple):
     def starts_within(self, other: LogRange) -> bool:
         """Whether ``other`` contains this range's first record.
 
-        The search starts at that record's timestamp and covers only a limited number of records.
+        Only a limited number of records in ``other`` are searched, starting at the first record's timestamp.
         """
         first = next(self.records(), None)
         if first is None:
@@ -110,10 +110,11 @@ def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source
 
 
 def _key_differences(transfer: PartitionTransfer, source: range, target: range, *, may_have_expired: bool) -> Iterator[Difference]:
-    """Compare the keys that currently have a value in a compacted partition on the source and the target. This is the only way to detect
-    that a tombstone was removed before it could be copied.
+    """Check that a compacted partition has the same live keys on the source and the target. A key is live if it currently has a value. This
+    is the only way to detect that a tombstone was removed before it could be copied.
 
-    Both logs are read to the end, because compaction may have removed a record from the copied range if a later record has the same key.
+    Both logs are read to the end, beyond the copied range. A later record with the same key may have caused compaction to remove a record
+    in that range.
     """
     partition, bookmark = transfer.partition, transfer.bookmark
     is_stale: dict[bytes, bool] = {}

@@ -1,4 +1,4 @@
-"""The options, plan and progress of a copy between clusters. The CLI and the UI share the messages defined here."""
+"""Defines the options, plan and progress reports for copying data between clusters. The CLI and the UI share the messages defined here."""
 
 from __future__ import annotations
 
@@ -35,8 +35,8 @@ class CopyOptions:
     groups: Sequence[str] = ()
     acls: bool = False
     replication_factor: int | None = None
-    """The replication factor for new topics. By default, the source topic's replication factor is used. It is raised to the target
-    cluster's default if it is lower, and capped at the number of target brokers.
+    """The replication factor for new topics. The default is the source topic's replication factor or the target cluster's default,
+    whichever is higher, capped at the number of target brokers.
     """
     into_existing: bool = False
     """Allow appending to topics that already exist on the target."""
@@ -74,7 +74,9 @@ CopyWish = CopyOptions
 
 
 class CopyProgress(NamedTuple):
-    """The progress of a copy. ``done`` and ``total`` count topics during planning and preparation, and source offsets in later stages."""
+    """The progress of a copy. During planning and preparation, ``done`` and ``total`` are numbers of topics. In later stages, they are
+    numbers of source offsets.
+    """
 
     stage: str
     done: int

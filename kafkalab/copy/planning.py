@@ -86,7 +86,9 @@ class _Planner:
         self._plan, self._options, self._source, self._target, self._target_cluster = plan, options, source, target, target_cluster
         self._configs = ConfigPlanner(target, target_cluster.brokers, options, plan.notes)
         self._all_ranges: dict[TopicPartition, range] = {}
-        """The source offset ranges covered by this run and by earlier runs. Earlier runs may have copied records without their schemas."""
+        """The source offset ranges covered by this run and by earlier runs. Earlier runs are included because they may have copied records
+        without their schemas.
+        """
 
     def fill(self, source_cluster: ClusterMetadata, on_progress: Callable[[CopyProgress], object]) -> None:
         plan, options = self._plan, self._options
@@ -102,7 +104,7 @@ class _Planner:
                 for partition, commit in committed_offsets(self._target, plan.bookmark_group).items():
                     commits.setdefault(partition.topic, {})[partition] = commit
         if options.groups:
-            # Read group offsets before the log end offsets, so that no group offset is past the copied range.
+            # Read the group offsets first and the log end offsets afterwards, so that no group offset is beyond the range to be copied.
             with at(SOURCE):
                 self._add_groups(set(names))
         for name in names:
@@ -172,7 +174,9 @@ class _Planner:
             self._plan.problems.append(str(error))
 
     def _check_retention(self, topic: CopiedTopic, source: Mapping[str, str], target: Mapping[str, str]) -> None:
-        """Require an explicit choice from the user when a default config on the target would delete records right after they are copied."""
+        """Check whether the target cluster's default configs would delete records right after they are copied. If so, the user must
+        explicitly override or accept the default.
+        """
         ranges = {partition: offsets for partition, offsets in topic.ranges.items() if offsets}
         policy, retention_ms = target.get(CLEANUP_POLICY, topic.cleanup_policy), limit(target.get(RETENTION_MS, "-1"))
         harmful = []
@@ -204,8 +208,8 @@ class _Planner:
                 "{topic} has {count} partitions on the source but only {found} on the target. Add partitions to the target."
             )
             raise CopyError(text.format(topic=topic.name, count=topic.partitions, found=len(existing.partitions)))
-        # Some partitions may have no saved progress even if the rest of the topic does. Progress is stored in committed offsets, which can
-        # expire or be reset individually.
+        # A topic may have saved progress for only some of its partitions. Progress is stored as committed offsets, and each offset can
+        # expire or be reset separately.
         untracked = log_ranges(self._target, [partition for partition in topic.ranges if partition not in topic.resumed])
         count = sum(map(len, untracked.values()))
         if any(self._overlaps(partition, topic.ranges[partition], offsets) for partition, offsets in untracked.items() if offsets):
@@ -299,7 +303,8 @@ class _Planner:
 def _start_of_last_records(logs: Logs, partition: int, offsets: range, count: int) -> int:
     """Return the offset at which the last ``count`` records start.
 
-    The log has to be read, because transaction markers, aborted records and compaction leave gaps in the offsets.
+    The offset cannot simply be calculated, because transaction markers, aborted records and compaction leave gaps in the offsets. The log
+    is read instead.
     """
 
     def present(window: range) -> Iterator[int]:

@@ -38,7 +38,7 @@ class _Mode(msgspec.Struct):
 
 
 class CopyRegistry:
-    """The registry of the source or the target. Lookups include soft-deleted versions, and failures raise :class:`CopyError`."""
+    """A client for the source or target schema registry. Lookups include soft-deleted versions, and failures raise :class:`CopyError`."""
 
     def __init__(self, side: str, address: RegistryAddress, is_cancelled: Callable[[], bool]) -> None:
         self._side, self._is_cancelled = side, is_cancelled
@@ -103,7 +103,8 @@ class CopyRegistry:
             )
 
     def _set_mode(self, subject: str, mode: str) -> None:
-        # Without the force flag, the registry rejects IMPORT mode if an earlier run has already created the subject.
+        # Set the force flag, because an earlier run may already have created the subject. The registry would otherwise refuse to switch
+        # that subject to IMPORT mode.
         if self._request("PUT", f"/mode/{_quoted(subject)}?force=true", {"mode": mode}) is None:
             raise self._error(NO_IMPORT_MODE)
 

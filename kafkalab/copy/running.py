@@ -65,7 +65,9 @@ class CopyReport:
     problems: list[str] = field(default_factory=list)
     is_interrupted: bool = False
     differences: list[str] = field(default_factory=list)
-    """Differences that are not failures, such as records that other producers wrote to the target."""
+    """Differences between the source and the target that do not count as failures, such as records that other producers wrote to the
+    target.
+    """
     is_rejected: bool = False
     """Whether records were rejected because of the target topic's configs. If so, running the copy again would fail in the same way."""
     schemas: int = 0
@@ -108,7 +110,7 @@ class CopyReport:
 def run_copy(
     plan: CopyPlan, on_progress: Callable[[CopyProgress], object] = lambda progress: None, cancel: threading.Event | None = None
 ) -> CopyReport:
-    """Run a plan. Failures and cancellation are returned in the report. ``on_progress`` is called from several threads.
+    """Execute a copy plan and return a report, even if the copy fails or is canceled. ``on_progress`` is called from several threads.
 
     :raises CopyError: when the plan has problems.
     """
@@ -176,7 +178,7 @@ class _CopyRun:
             self._restore_configs()
 
     def _run_in_parallel(self, stage: str, total: int, items: Iterable[Item], work: Callable[[Item], object]) -> None:
-        """Process items in parallel. After the first failure, the other workers stop at their next step."""
+        """Process items in parallel. If one worker fails, each of the other workers stops before starting its next step."""
 
         def guarded(item: Item) -> None:
             try:
@@ -223,9 +225,9 @@ class _CopyRun:
         if any(topic.ranges for topic in plan.topics):
             with at(TARGET, plan.bookmark_group):
                 bookmarks = load_bookmarks(target, plan.bookmark_group)
-        # These clients ignore cancellation, so that the copy cannot be interrupted between creating a topic and saving its bookmarks.
-        # Without the bookmarks, the next run would not know that the topic was created by this copy. Topics are created with a separate
-        # client, so that bookmarks can still be saved while topic creation is throttled.
+        # These clients ignore cancellation, so that the copy cannot be interrupted between creating a topic and saving its bookmarks. The
+        # next run needs the bookmarks to tell that this copy created the topic. One client creates topics and another saves bookmarks, so
+        # that throttled topic creation does not delay the bookmarks.
         with plan.target.client(TIMEOUT_S, None) as creator, plan.target.client(TIMEOUT_S, None) as writer:
             creator.on_wait = self._on_wait
             self._run_in_parallel(
@@ -285,8 +287,8 @@ class _CopyRun:
                 if error.error not in (*REJECTIONS, Errors.TOPIC_AUTHORIZATION_FAILED):
                     raise
                 del topic.restore[key]
-                # A failed config change is fatal only for the timestamp type, because LogAppendTime would silently overwrite the record
-                # timestamps. A timestamp limit that stays in effect causes visible errors instead.
+                # Abort only if the timestamp type cannot be changed, because LogAppendTime would silently overwrite the record timestamps.
+                # If a timestamp limit cannot be changed, it is safe to continue: any record that exceeds the limit causes a visible error.
                 if key == TIMESTAMP_TYPE:
                     text = translatable(
                         "{topic}: the original timestamps cannot be preserved ({error}). To copy the records with new timestamps, use"
@@ -301,7 +303,7 @@ class _CopyRun:
     def _restore_configs(self) -> None:
         """Revert the temporary changes to the target topics' configs, even after cancellation or a failure.
 
-        If the process is killed first, the next run finds the original values in the saved copy progress.
+        If the process is killed before the configs are reverted, the next run gets the original values from the saved progress.
         """
         group = self._plan.bookmark_group
         restored: set[str] = set()
@@ -321,7 +323,8 @@ class _CopyRun:
                     # The target may be unreachable, so disable retries instead of waiting for a timeout on each remaining topic.
                     target.timeout_s = 0
             if restored:
-                # A failure to update the bookmarks is harmless. The next run will see that the configs have already been restored.
+                # Ignore errors while updating the bookmarks. The next run can tell without them that the configs have already been
+                # restored.
                 with suppress(ClientError):
                     stored = load_bookmarks(target, group)
                     save_bookmarks(
@@ -386,8 +389,9 @@ class _CopyRun:
         try:
             with at(TARGET, group):
                 for partition, current in committed_offsets(self._target, group).items():
-                    # Overwrite the group's existing offset only if it is between the first copied record and the new offset. Otherwise, the
-                    # group would either reread records or skip records that other producers wrote.
+                    # Overwrite the group's existing offset only if it is between the first copied record and the new offset. Overwriting a
+                    # higher offset would make the group reread records. Overwriting a lower offset would make it skip records that other
+                    # producers wrote.
                     if (
                         partition in wanted
                         and not self._transfers[partition].bookmark.target_start <= current.offset <= wanted[partition].offset

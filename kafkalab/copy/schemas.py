@@ -29,7 +29,9 @@ from kafkalab.registry.schemas import InvalidSchema, parse_schema
 
 SCANNING: Final = translatable("Finding schemas")
 MISSES_MAX: Final = 100
-"""After this many unknown schema ids, a topic's keys or values are assumed to use some other binary format and are no longer checked."""
+"""Stop checking a topic's keys or values after finding this many unknown schema ids. The data is then assumed to be in a binary format that
+does not use the schema registry.
+"""
 VERSIONS_MAX: Final = 10_000
 SAMPLE_RECORDS: Final = 20
 SAMPLE_BYTES: Final = 16_384
@@ -41,7 +43,9 @@ Ranges = Mapping[TopicPartition, range]
 
 
 def plan_schemas(plan: CopyPlan, client: CopyClient, ranges: Ranges, on_progress: Callable[[CopyProgress], object]) -> None:
-    """Find the schemas used by the records in the given source ranges and add them to the plan, or explain why they cannot be copied."""
+    """Find the schemas that the records in the given source ranges use, and add those schemas to the plan. If the schemas cannot be copied,
+    explain why.
+    """
     if plan.source.registry is None or plan.target.registry is None:
         _warn_missing_registry(plan, client, ranges)
         return
@@ -143,18 +147,20 @@ class _SchemaPlanner:
                 "{subject}: the search for schemas was stopped because {count} schema IDs were missing from the source registry."
             )
         self._plan.notes.append(text.format(subject=subject, id=ids[0], count=len(ids)))
-        # Count this as a difference between the clusters only if the subject exists. Otherwise, the data is probably in some other binary
-        # format that only appears to contain a schema id.
+        # Report the missing schemas as a difference between the clusters only if the subject exists. If there is no subject, the records
+        # probably use another binary format, and their first bytes merely look like a schema id.
         if self._source.numbers(subject):
             self._plan.differences.append(self._plan.notes[-1])
 
     def _add(self, schema_id: SchemaId, subject: str) -> bool:
-        """Select a schema version with this id from the source registry. Return False if there is no such version."""
+        """Find a schema version with this id in the source registry, and add it to the versions to copy. Return False if there is no such
+        version.
+        """
         number = self._source.id_of(schema_id) if isinstance(schema_id, UUID) else schema_id
         if number is None or number > NUMBER_MAX or not (uses := self._source.uses(number)):
             return False
-        # Prefer this topic's own subject, followed by a subject that uses a different naming strategy. Use another topic's subject only as
-        # a last resort.
+        # Prefer this topic's own subject. The second choice is a subject that is not named ``<topic>-key`` or ``<topic>-value``. Use
+        # another topic's subject only as a last resort.
         use = min(uses, key=lambda use: (use.subject != subject, use.subject.endswith(("-key", "-value")), -use.version))
         self._needed.append(self._source_version(use.subject, use.version))
         if isinstance(schema_id, UUID):
@@ -221,7 +227,8 @@ class _SchemaPlanner:
                 "Copy to a cluster with an empty registry."
             )
             return text.format(subject=subject, id=version.id)
-        # Imports skip the compatibility check, so do not add versions to a subject that has a different version history on the target.
+        # Reject the subject if its version history differs on the target. Adding versions would be unsafe, because the registry does not
+        # check imported schemas for compatibility.
         for number in self._target.numbers(subject):
             if (original := self._source.version(subject, number)) is None or not self._is_on_target(original):
                 text = translatable("{subject}: the schema or ID for version {version} differs between the source and the target.")

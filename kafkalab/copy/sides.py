@@ -1,4 +1,4 @@
-"""The source and target clusters of a copy, and errors that identify which cluster failed."""
+"""Represents the source and target clusters in a copy operation, and labels each error with the cluster that it came from."""
 
 from __future__ import annotations
 

@@ -102,8 +102,8 @@ class ConfigPlanner:
     def plan_existing(self, topic: CopiedTopic, source: Mapping[str, Setting], bookmarks: Collection[Bookmark]) -> list[str]:
         """Add a note to the copy plan for each config that differs between the source topic and an existing target topic.
 
-        Return only the notes that mean the copy will be incomplete, which excludes differences between the two clusters' defaults. The
-        topic's configs are temporarily changed only if it was created by an earlier copy operation.
+        Return the notes that indicate an incomplete copy. A difference that is only due to the two clusters' defaults does not make a copy
+        incomplete. Temporary changes to the target topic's configs are planned only if an earlier copy operation created that topic.
         """
         described = describe_topic(self._target, topic.name)
         values, effective = values_of(source), values_of(described)
@@ -134,7 +134,8 @@ class ConfigPlanner:
     def _dry_run(self, topic: CopiedTopic, replicas: int, configs: Mapping[str, str]) -> CreateTopicsResponse.Topic:
         """Send a validate-only CreateTopics request.
 
-        Validation counts against the controller mutation quota, so only one partition is requested unless a topic policy requires more.
+        Even a validate-only request counts against the controller mutation quota. The request therefore asks for only one partition, unless
+        a topic policy requires more.
         """
         target = self._target
 
@@ -157,7 +158,8 @@ class ConfigPlanner:
 
     def _read_defaults(self, topic: CopiedTopic) -> TargetDefaults:
         if self._defaults is None:
-            # Ignore a rejection, because a topic creation policy may not allow a topic that uses only default configs.
+            # Ignore the error if the dry run is rejected. The target's topic creation policy might forbid topics that have no config
+            # overrides.
             with suppress(BrokerError):
                 result = self._dry_run(topic, self._options.replication_factor or -1, {})
                 if configs := {config.name: config.value or "" for config in result.configs or ()}:
@@ -220,7 +222,8 @@ class ConfigPlanner:
         key, value = setting.name, setting.value
         if value is None or value == default or (key in LIMITS and limit(value) <= limit(default)):
             return
-        # Compare values instead of config sources, because brokers report a value derived from log.retention.hours as a default.
+        # Compare the value with Kafka's default instead of relying on the config source. Brokers report the source as "default" even if the
+        # value comes from log.retention.hours.
         if value == TOPIC_CONFIGS[key].default:
             text = translatable(
                 "{topic}: {key} changes from {value} to {default}, which is the target's default. Use --config to set a different value."
@@ -247,8 +250,8 @@ class ConfigPlanner:
         for key, relaxed in ANY_TIMESTAMP.items():
             if effective.get(key, relaxed) == relaxed or self._options.drops(key):
                 continue
-            # Relax the limit on future timestamps only if the target is stricter than the source. The timestamps were within the source's
-            # limit when they were written, and they can only be less far in the future now.
+            # Relax the limit on future timestamps only if the target's limit is stricter than the source's. The records satisfied the
+            # source's limit when they were written. The clock has only moved forward since then, so they still satisfy it.
             if key != FUTURE_LIMIT or int(effective[key]) < int(source.get(key, relaxed)):
                 topic.suspended[key] = relaxed
                 topic.restore[key] = overrides.get(key)

@@ -4,7 +4,8 @@ Batches are sent by an idempotent producer. Before a batch is sent, its offset r
 If a response is lost or the process is killed, the target's log shows whether the batch arrived. If the first attempt is still in flight,
 the broker deduplicates the retry by its sequence numbers.
 
-Transactions are not used. They would leave aborted duplicates in the log, and most consumers read aborted records.
+Copying does not use transactions. An aborted attempt would leave duplicate records in the log, and most consumers are not configured to
+skip aborted records.
 """
 
 from __future__ import annotations
@@ -85,8 +86,8 @@ class PartitionTransfer:
 
         def attempt() -> None:
             nonlocal is_in_doubt
-            # Check the log before retrying, because the broker may fail to detect a duplicate. Brokers expire producer state based on
-            # record timestamps, and copied records have old timestamps.
+            # Before retrying, check whether the batch is already in the log. The broker may not detect a duplicate, because it may have
+            # expired this producer's state. That expiry is based on record timestamps, and copied records have old timestamps.
             if is_in_doubt and self._has_arrived():
                 return
             is_in_doubt = True

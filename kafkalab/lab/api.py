@@ -16,7 +16,7 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
 
-# Undocumented Lab attributes that are kept for compatibility with version 0.1.0, grouped by the object they have moved to.
+# Undocumented Lab attributes that are kept for compatibility with version 0.1.0. They are grouped by the object that now provides them.
 _HOST_MEMBERS: Final = ("access", "is_closing", "own_bootstrap_servers", "reach", "wait_until_all_gone")
 _PRIVATE: Final = ("has_own_process", "has_window", "options", "wait_for_levels")
 

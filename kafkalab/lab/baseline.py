@@ -48,7 +48,7 @@ class Baseline(NamedTuple):
     topics: dict[str, list[MetadataRecord]]
     """Each topic's TopicRecord, followed by its partition and config records."""
     entries: dict[MetadataRecord, MetadataRecord]
-    """The metadata records for quotas, ACLs, credentials, tokens and non-topic configs. Maps each record to the record that undoes it."""
+    """Maps each metadata record for a quota, ACL, credential, token or non-topic config to the record that undoes it."""
 
 
 class Usage(NamedTuple):
@@ -97,8 +97,8 @@ def read_usage(topics: Collection[str], node: KafkaNode) -> Usage:
 
 
 def restore(baseline: Baseline, written: Collection[str], node: KafkaNode) -> None:
-    """Make the active controller restore the saved metadata in ``baseline``. Saved topics that now contain records are deleted and
-    recreated.
+    """Tell the active controller to restore the metadata saved in ``baseline``. If a topic in the baseline now contains records, it is
+    deleted and recreated.
     """
     if (controller := node.controller) is None:
         return

@@ -1,4 +1,4 @@
-"""Command definitions, from which the Python API, text commands and UI actions are derived.
+"""Defines cluster commands. The Python API, the text commands and the UI actions are all derived from these definitions.
 
 A command is a method of :class:`~kafkalab.lab.commands.cluster.ClusterCommands` decorated with :func:`command`. The signature determines
 the text command's syntax and the dialog's fields; the decorator supplies the UI strings. A :class:`Call` is a command with its arguments.

@@ -22,8 +22,8 @@ def partitions_on(broker_id: int, levels: Levels) -> dict[PartitionKey, Partitio
 def plan_evacuation(broker_id: int, levels: Levels, running: Collection[int]) -> Plan:
     """Choose a replacement broker for each replica on the broker that is being removed.
 
-    Prefer a broker in a rack that the partition does not use yet, and then the broker with the fewest replicas. Ongoing reassignments keep
-    their targets, so an interrupted removal resumes where it stopped.
+    Prefer a broker in a rack that the partition does not use yet. Break ties by choosing the broker with the fewest replicas. Reassignments
+    in progress keep their target replicas, so an interrupted broker removal resumes where it stopped.
 
     :param running: the running nodes. The controller's metadata is not enough, because it lists a killed broker as alive for a while.
     :raises HostError: if the removal would leave a partition with fewer replicas or cause data loss.

@@ -26,7 +26,7 @@ def why_unstable(group: GroupSnapshot | None, members: int | None) -> str | None
 
 
 def why_lagging(cluster: ClusterSnapshot, group_id: str, topic: str | None, read: ReadRecords) -> str | None:
-    """Explain why a group has not committed offsets for all records in ``topic``, or return None if it has.
+    """Return None if a group has committed offsets for all records in ``topic``. Otherwise, explain why it is still lagging.
 
     If ``topic`` is None, check every topic for which the group has assignments or committed offsets.
     """
@@ -54,8 +54,7 @@ def why_lagging(cluster: ClusterSnapshot, group_id: str, topic: str | None, read
 def _has_records(state: PartitionSnapshot, offset: int, read: ReadRecords) -> bool:
     """Whether a partition has any consumable records at or after ``offset``.
 
-    Transaction markers and aborted records do not count. When these are at the end of a log, many clients never commit an offset beyond
-    them.
+    Transaction markers and aborted records are ignored, because many clients never commit past them if they are at the end of a log.
     """
     while offset < state.high_watermark:
         try:

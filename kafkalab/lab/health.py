@@ -63,7 +63,8 @@ def _ensemble_unhealthy_reason(servers: Sequence[int], view: LevelView, *, needs
 def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:
     """Return the reason the cluster can never become ready, or None if it may still become ready.
 
-    A cluster needs at least one broker. If it has controllers or ZooKeeper servers, it also needs a majority of each.
+    A cluster needs at least one running broker. If it has controllers, a majority of them must be running. The same applies to ZooKeeper
+    servers.
     """
     for role, nouns in _NODES_OF_ROLES:
         mine = [node for node in nodes if role in node.roles]
@@ -95,7 +96,7 @@ def why_offline(node: NodeFacts, levels: Mapping[LevelKey, Level]) -> str | None
 
 
 def why_no_leader(cluster: ClusterSnapshot, topic: str, partition: int, other_than: int | None) -> str | None:
-    """Return a sentence fragment that explains why a partition has no leader serving clients, or None if such a leader exists."""
+    """Return a sentence fragment that explains why a partition has no usable leader. Return None if its leader is serving clients."""
     try:
         state = cluster.partition(topic, partition)
     except KeyError:

@@ -109,8 +109,8 @@ ACTIVE_CONTROLLER_WAIT_S: Final = 3.0
 SWITCH_INTERVAL_S: Final = 0.0001
 """How long a thread may hold the GIL while other threads are waiting.
 
-The interval is short because the calling application may have a CPU-bound thread. In that case, a node waits this long to reacquire the GIL
-after every system call.
+The application that embeds the cluster may have a CPU-bound thread. If so, a node has to wait this long to reacquire the GIL after every
+system call, so the interval must be short.
 """
 OWN_PROCESS_SWITCH_INTERVAL_S: Final = 0.002
 """The GIL switch interval to use when the process is dedicated to running nodes.
@@ -272,8 +272,9 @@ class LocalCluster(RecordedCommands, ClusterInterface):
     def _await_active_controller(self) -> None:
         """Wait briefly until a controller is active and has loaded the broker registrations.
 
-        All nodes share the GIL, so brokers that are loading many logs would slow down the controller election. The sessions of previously
-        killed brokers would then also expire later, because session timeouts do not start until a controller is elected.
+        The brokers are started after this wait. All nodes share the GIL, so brokers that load many logs would slow down the controller
+        election. A slow election also delays the expiry of killed brokers' sessions, because session timeouts do not start until a
+        controller is elected.
         """
         with self._levels_until(time.monotonic() + ACTIVE_CONTROLLER_WAIT_S, kinds=(BrokerKey,)) as versions:
             for brokers in versions:
@@ -323,8 +324,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
                 ) as client:
                     delete_topic(client, READY_TOPIC)
             except RequestRejected as e:
-                # A concurrent call to this method may already have deleted the topic. If delete.topic.enable=false, the topic cannot be
-                # deleted and is left in place.
+                # Ignore two expected errors. A concurrent call to this method may already have deleted the topic, or delete.topic.enable
+                # may be false. In the latter case, the topic is left in place.
                 if e.error not in (Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.TOPIC_DELETION_DISABLED):
                     raise
         self._own_registry().note_ready(max(1.0, seconds_left(deadline)))
@@ -792,7 +793,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
             check_rights_of_controllers(self._listeners, self._settings, len(cluster.controllers))
             if cluster.is_left_by_kafka:
-                # Use a temporary directory, because Apache Kafka fails to start if its log directory contains an unknown subdirectory.
+                # Keep the keys in a temporary directory, because Apache Kafka fails to start if its log directory contains an unknown
+                # subdirectory.
                 folder = self._temporary_directory() / FOLDER_NAME
             self._security = security = SecuritySetup(folder, self._listeners, self._settings)
         except ModuleNotFoundError as e:
@@ -809,8 +811,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
     def _spec_of(self, cluster: ClusterPlan, node_plan: NodePlan) -> NodeSpec:
         assert self._data_dir is not None, "nodes have a folder"
-        # Once a controller has been added, the initial voter list is out of date. Nodes that were added after cluster creation must then
-        # discover the current voters.
+        # Adding a controller makes the initial voter list out of date. From then on, any node that was not part of the original cluster
+        # must discover the current voters.
         finds_voters = node_plan.has_joined and any(node.has_joined for node in cluster.controllers)
         is_server = ZOOKEEPER in node_plan.roles
         return NodeSpec(
@@ -916,7 +918,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
 
 class ClusterHost(LocalCluster):
-    """A local cluster with the additional, non-public methods that the CLI and the app need."""
+    """A local cluster. This class adds the internal methods that the CLI and the app need."""
 
     @property
     def is_closing(self) -> bool:

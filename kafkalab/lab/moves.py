@@ -36,17 +36,19 @@ STALE_S: Final = 5.0
 
 
 class ReplicaMoves:
-    """Manages a cluster's reassignments. A background thread monitors them only while there are throttles to remove."""
+    """Manages a cluster's partition reassignments. A background thread monitors the reassignments so that it can remove their throttles.
+    The thread runs only while throttles remain.
+    """
 
     def __init__(self, connect: Callable[[], KafkaClient]) -> None:
         self._connect = connect
         self._lock = threading.Lock()
-        """This lock is held from the time a throttle is set until its reassignment starts. Otherwise, the monitoring thread could consider
-        the throttle unused and remove it.
+        """Held while setting a throttle and starting the corresponding reassignment. Without this lock, the monitoring thread could run
+        between the two steps and remove the throttle as unused.
         """
         self._topics: dict[str, Changes] = {}
         self._brokers: dict[int, Changes] = {}
-        """The topics and brokers that are currently throttled, each mapped to the config changes that undo its throttle."""
+        """For each throttled topic or broker, the config changes needed to remove the throttle."""
         self._restored: dict[str | int, tuple[float, Changes]] = {}
         """Records when each topic's or broker's configs were last restored, as a (time, restored values) pair."""
         self._is_watched = False
@@ -118,8 +120,8 @@ class ReplicaMoves:
             own = own_values(client, owner, names)
             present = {name: own.get(name) for name in names}
             is_hidden = None in own.values()
-            # A broker may still report the previous reassignment's throttle, so wait until it reports the restored values. Otherwise, that
-            # throttle would be saved as the original config and never removed.
+            # Wait until the broker reports the values that were restored after the previous reassignment. Until then, it may still report
+            # the old throttle. That throttle would be mistaken for the original config and would never be removed.
             if restored is None or (present == restored and not is_hidden) or time.monotonic() >= restored_at + STALE_S:
                 break
             client.pause(WAIT_INTERVAL_S)

@@ -69,8 +69,8 @@ class ClusterOptions:
     log_dirs: int = 1
     """The number of log directories per node. The first directory contains the metadata log."""
     secure: bool | None = None
-    """Whether to enable TLS, authentication and the authorizer, using generated keys and passwords. None keeps the setting that the data
-    directory was last used with.
+    """Whether to enable TLS, authentication and the authorizer, using generated keys and passwords. If None, reuse the setting from the
+    last run in this data directory.
     """
     cluster_id: str | None = None
     """The cluster id. For an existing cluster, it must match the stored id. With None, the stored id is used or a random id is
@@ -94,7 +94,7 @@ class ClusterOptions:
     connect: bool = False
     """Start a Connect worker once the cluster is ready. Its jars must already be available."""
     schema_registry: bool | None = None
-    """Whether to run the schema registry. None keeps the setting that the data directory was last used with."""
+    """Whether to run the schema registry. If None, use the same setting as the last time this data directory was used."""
     schema_registry_port: int | None = None
     """The schema registry's port, or 0 to pick a free port. If None, the port saved in the data directory is used. If no port is saved and
     the brokers have fixed ports, the default is 8081.
@@ -117,7 +117,8 @@ class ClusterOptions:
     def node_roles(self, data_dir: Path | None = None) -> dict[int, frozenset[str]]:
         """Return the roles of the nodes to start, keyed by node id.
 
-        :param data_dir: if given, nodes that were added to or removed from the cluster in this directory are taken into account.
+        :param data_dir: the data directory of an existing cluster. If given, the result reflects any nodes that have been added to or
+            removed from that cluster.
         :raises HostError: if the nodes or the directory's ``cluster.json`` are invalid.
         """
         roles = roles_of_nodes if data_dir is None else partial(roles_in_folder, data_dir)

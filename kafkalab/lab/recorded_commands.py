@@ -114,7 +114,7 @@ def _recorded(command: Command) -> Callable[..., Any]:
         run = getattr(super(RecordedCommands, self), command.name)
         if self._recorder is None or getattr(_THREAD, "is_in_command", False):
             return run(*args, **named)
-        # Arguments that cannot be formatted are invalid. Ignore the error here, and let the command itself reject them.
+        # If the arguments cannot be formatted, they must be invalid. Ignore the error here, and let the command itself reject them.
         with suppress(TypeError, ValueError, LookupError, AttributeError, HostError):
             text = command.call(*args, **named).text(self._name_of)
             self._recorder.note(CommandGiven(at_ms=time.time() * 1000, node_id=-1, name=command.name, text=text))

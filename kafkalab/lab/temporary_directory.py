@@ -1,7 +1,8 @@
 """Temporary directories that are cleaned up by a later run if the owning process is killed.
 
-The owner holds an operating system lock, which is released when the process exits. A directory counts as temporary only if it has a marker
-file that contains the directory's own random name. This protects directories that the user created, copied or renamed.
+The owning process holds a file lock, which the operating system releases when the process exits. A directory counts as temporary only if
+its marker file contains the directory's own random name. As a result, directories that the user created, copied or renamed are never
+deleted.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ class OwnedTemporaryDirectory:
                 _remove_if_abandoned(path)
         self.path: Final = Path(tempfile.mkdtemp(prefix=PREFIX + label))
         try:
-            # Lock before writing the marker, because a marked but unlocked directory is considered abandoned.
+            # Take the lock before writing the marker file. A directory that has a marker but is not locked is considered abandoned.
             self._lock = DirLock(self.path, file_name=OWNER_LOCK_FILE)
             (self.path / MARKER_FILE).write_bytes(os.fsencode(self.path.name))
         except OSError:
@@ -73,7 +74,7 @@ def _remove_if_abandoned(path: Path) -> None:
         return
     lock = DirLock(path, file_name=OWNER_LOCK_FILE)
     try:
-        # Check the node locks too, because a node that runs in a separate process can outlive the directory's owner.
+        # Check the node locks too. A node may run in its own process, which can outlive the process that owns the directory.
         node_locks = [*path.glob(LOCK_FILE), *path.glob(f"*/{LOCK_FILE}")]
         if not any(DirLock.holder(lock_file.parent) for lock_file in node_locks) and _is_marked(path):
             _remove(path, lock)

@@ -1,1 +1,3 @@
-"""Interactive lessons that guide a learner on a real cluster and check its state. This package does not depend on Qt."""
+"""Interactive lessons that run on a real cluster. A lesson guides the learner and checks the cluster's state. This package does not depend
+on Qt.
+"""

@@ -126,7 +126,7 @@ def find_lesson(name: str, language: str = "en") -> LessonEntry:
 def original_of(path: Path, language: str) -> tuple[Path, str]:
     """Resolve a lesson path to the original (untranslated) file, which contains the commands. Return that file and the language to use.
 
-    If ``path`` is a translation, return the original lesson file and the language from the translation's file name.
+    If ``path`` is a translation, the language is taken from its file name.
     """
     if _TRANSLATION.fullmatch(path.stem) and is_in_its_folder(original := path.with_stem(path.stem[:-3])):
         return original, path.stem[-2:]

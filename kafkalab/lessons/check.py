@@ -20,12 +20,12 @@ from kafkalab.lessons.view import LessonView, Phase
 from kafkalab.simulator.scenarios.stage import Violated
 
 UNDONE_S: Final = 0.3
-"""How long the checker waits before solving a step, to verify that the step does not complete on its own. The step's ``steady`` time is
-added to this wait.
+"""How long the lesson checker waits before it performs a step. The wait verifies that the step does not complete on its own. The step's
+``steady`` time is added to this value.
 """
 REJECTED_S: Final = 1.5
-"""How long the checker continues to monitor a step after a wrong solution has been rejected with an explanation. The wait is extended by
-the step's ``steady`` time. The step must not complete during this period.
+"""How long the checker keeps monitoring a step after the step has rejected a wrong solution and explained why. The step's ``steady``
+duration is added to this time. The check fails if the step completes during this period.
 """
 
 OnChange = Callable[[LessonView], None]
@@ -33,7 +33,7 @@ Proof = Callable[[LessonStage, OnChange, threading.Event], None]
 
 
 def proofs(lesson: Lesson) -> list[Proof]:
-    """Return the test runs needed to check a lesson. Each run needs a new cluster and raises the same errors as :func:`prove`."""
+    """Return the test functions that check a lesson. Each function needs a new cluster, and raises the same errors as :func:`prove`."""
     found: list[Proof] = [partial(prove, lesson)]
     for index, step in enumerate(lesson.steps):
         found += [partial(_verify_irreversible, lesson, index, wrong) for wrong in step.wrong_solutions if wrong.needs_restart]
@@ -109,8 +109,8 @@ def _verify_step(play: LessonPlay, ending: threading.Event) -> None:
     wrong_solutions = [wrong for wrong in step.wrong_solutions if not wrong.needs_restart]
     for wrong in wrong_solutions:
         _verify_rejected(play, wrong, ending)
-    # Ignore warnings that are already visible. A warning caused by the previous wrong solution remains until the correct solution takes
-    # effect, unless the wrong solution has undo commands.
+    # Ignore warnings that are already visible, because the last wrong solution may have caused them. If that solution has no undo commands,
+    # its warnings remain until the correct solution takes effect.
     with _collect_warnings(play, alarms, ignored=_warnings(play) if wrong_solutions else ()):
         _apply_solution(play, ending)
     _verify_solved(play)
@@ -198,16 +198,16 @@ def _verify_rejected(play: LessonPlay, wrong: WrongSolution, ending: threading.E
 
 
 def _warnings(play: LessonPlay) -> list[Surprise]:
-    """Return the warnings that a learner would see now. If a step has ``test`` commands, no failure is reported until those commands have
-    run.
+    """Return the warnings that a learner would see now. For a step that has ``test`` commands, the failure message is left out, because it
+    is shown only after those commands have run.
     """
     return [warning for warning in (play.surprise(), None if play.step.test else play.failure_reason()) if warning is not None]
 
 
 @contextmanager
 def _collect_warnings(play: LessonPlay, alarms: list[str], ignored: Sequence[Surprise] = ()) -> Iterator[None]:
-    """Collect the warnings that a learner would see, checking each time the cluster state is read. This includes warnings that appear only
-    between two commands, because a learner enters commands one at a time and would see them too.
+    """Collect the warnings that a learner would see, by checking for them each time the cluster state is read. Temporary warnings between
+    two commands count too, because a learner enters commands one at a time.
     """
 
     def collect() -> None:

@@ -34,8 +34,8 @@ def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[st
                 python.append(call.python)
             else:
                 code = ClientCode() if call.name in FILE_ORDERS else client_code(call, situation.now)
-                # Also show the original lesson command. The step may check the state of a built-in client, and running a CLI tool would not
-                # change that state.
+                # Show the original lesson command as well, because the CLI tool may not be enough to complete the step. The step may check
+                # a built-in client's state, which the tool does not change.
                 tools += [code.tools] if call.name == "write" and code.tools else [comment, code.tools]
                 python.append(code.python or comment)
     except ValueError:

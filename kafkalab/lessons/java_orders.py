@@ -50,7 +50,7 @@ def check_java_order(order: Call) -> None:
     if (forms := _SETTINGS.get(order.name)) is None:
         return
     values = order.values
-    # Require the file config. Without it, a file connector would use the worker's stdin or stdout.
+    # Make the ``file`` config mandatory. Without it, a file connector would use the worker's stdin or stdout.
     config = {**({"file": ""} if "file" in forms else {}), **(values["config"] or {})}
     refused = [name for name in order.named if name not in ("config", "connector", "program", "timeout")]
     refused += [name for name, value in config.items() if name not in forms or not re.fullmatch(forms[name], str(value))]

@@ -55,7 +55,7 @@ class WrongSolution(NamedTuple):
     orders: tuple[LessonOrder, ...]
     undo: tuple[LessonOrder, ...] = ()
     needs_restart: bool = False
-    """Whether the attempt is irreversible, so that the learner has to restart the lesson."""
+    """Whether the learner has to restart the lesson because this attempt cannot be undone."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,8 +127,8 @@ class Lesson:
     def controls_of(self, index: int) -> tuple[str, ...]:
         """Return the UI controls to show on a step's page.
 
-        If the learner has to work out the solution and the step has no input form, all controls are shown by default. The step could not be
-        completed without them.
+        Some steps ask the learner to work out the solution and have no input form. Such a step can only be completed with the page's
+        controls, so all controls are shown by default.
         """
         step = self.steps[index]
         needs_page = self.is_task(index) and not step.form

@@ -39,7 +39,7 @@ class CommandOrder:
     def call(self, situation: Situation) -> Call:
         """Build the call, substituting values from the current lesson run.
 
-        :raises ValueError: if a value is invalid, such as ``none`` for a node.
+        :raises ValueError: if a value is invalid, for example if ``none`` is given where a node is required.
         """
         return _read_call([word.fill(situation) for word in self.words], checks_values=True, on_zookeeper=self.on_zookeeper)
 
@@ -126,8 +126,8 @@ def _read_call(words: Sequence[str], *, checks_values: bool, on_zookeeper: bool)
     call = _BY_VERB[words[0]].read(words[1:])
     for parameter in call.command.parameters:
         value = call.values[parameter.name]
-        # Reject two inputs that the general command parser accepts: plain text in place of the config mapping (config=x), and nan as a
-        # number.
+        # The general command parser accepts two inputs that must be rejected here: a plain string where a config mapping is expected
+        # (config=x), and nan where a number is expected.
         is_text = parameter.kind is Kind.SETTINGS and not isinstance(value, Mapping) and (value is not None or parameter.is_needed)
         if is_text or (isinstance(value, float) and not abs(value) < NUMBER_MAX):
             raise ValueError(translatable("Expected syntax: {usage}").format(usage=call.command.usage))

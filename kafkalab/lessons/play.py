@@ -1,7 +1,7 @@
 """The lesson state machine, shared by the UI, the terminal and the lesson checker.
 
-A step is complete when the cluster reaches the expected state, no matter how it got there. All calls block and must come from the same
-thread.
+A step is complete when the cluster reaches the expected state, no matter how it got there. All methods are blocking and must be called from
+the same thread.
 """
 
 from __future__ import annotations
@@ -38,8 +38,8 @@ EXPECT_TIMEOUT_S: Final = 8.0
 later.
 """
 REPLAY_LEAD_S: Final = 4.0
-"""If the learner performs a step manually, the replay starts this many seconds before the step was completed. The step's countdown and
-``steady`` durations move the start back further.
+"""When the learner performs a step manually, the replay covers this many seconds before the step's completion. The step's countdown and
+``steady`` durations are added to this time.
 """
 _OPEN: Final = (Phase.ASKING, Phase.WORKING)
 
@@ -56,8 +56,8 @@ def first_view(lesson: Lesson) -> LessonView:
 class LessonPlay:
     """One run of a lesson. Calls that do not apply to the current phase are ignored.
 
-    Every call raises :class:`HostError` if the cluster is gone or the lesson's own commands fail, and :class:`LessonEnded` once ``ending``
-    is set.
+    Every method raises :class:`HostError` if the cluster is no longer available or one of the lesson's own commands fails. Once ``ending``
+    is set, every method raises :class:`LessonEnded`.
 
     :param on_change: called with the new display state whenever it changes.
     """
@@ -65,7 +65,7 @@ class LessonPlay:
     def __init__(self, lesson: Lesson, stage: LessonStage, on_change: Callable[[LessonView], None], ending: threading.Event) -> None:
         self.view = first_view(lesson)
         self.missing: Final[list[str]] = []
-        """The placeholders that had no value and were displayed as ``none`` in the lesson text."""
+        """The placeholders for which no value was available. The lesson text showed ``none`` in their place."""
         self.on_look: Callable[[], None] = lambda: None
         """Called each time the cluster's state has been read."""
         self._lesson = lesson
@@ -248,8 +248,8 @@ class LessonPlay:
         self._is_manual_action = bool(step.do)
         if step.has_actions:
             self._since, self._action_at_ms = self._now, time.time() * 1000
-        # If a step has a button, the countdown normally starts when the button is clicked. A countdown that starts on a condition must be
-        # set up now, because the learner can satisfy the condition without clicking the button.
+        # If a step has a button, the countdown normally starts when the button is clicked. However, if a condition triggers the countdown,
+        # set the countdown up now. The learner may satisfy the condition without clicking the button.
         if step.countdown is not None and not step.test and (not step.button or step.countdown.after is not None):
             self._countdown = step.countdown
         if step.prepare:
@@ -326,8 +326,8 @@ class LessonPlay:
     def attempt(self, orders: Sequence[LessonOrder]) -> None:
         """Run all commands, continuing after a failure.
 
-        A command can fail simply because the learner has already run it. The remaining commands are still needed, because they may remove
-        an injected fault.
+        A command can fail simply because the learner has already run it. The remaining commands must still run, because one of them may be
+        needed to clear an injected fault.
         """
         self._show(is_busy=True, problem="", surprise=())
         problem = ""

@@ -61,7 +61,7 @@ _NEEDS: Final = (
     ("form", "do"),
     ("Button", "do"),
 )
-"""Dependencies between the keys and labels of a lesson step. A step that uses the first item of a pair must also use the second item."""
+"""Dependencies within a lesson step, as pairs of keys or labels. If a step uses the first item in a pair, it must also use the second."""
 _EXCLUDES: Final = (("test", "Question"), ("test", "steady"))
 _LIKE_A_LABEL: Final = re.compile(r"([A-Za-z]+):")
 _UP_TO_SEMICOLON: Final = re.compile(r"""(?:'[^']*'|"[^"]*"|[^;])+""")
@@ -159,8 +159,8 @@ def _check_labels(path: Path, section: SourceSection) -> None:
             word = _LIKE_A_LABEL.match(paragraph.text)
             if word is None or paragraph.is_item:
                 continue
-            # Skip this check for keys that were added in later versions of the lesson format. An older lesson may have an ordinary
-            # paragraph that starts with one of those words.
+            # Skip this check for keys that were added in later versions of the lesson format. In an older lesson, an ordinary paragraph
+            # could happen to start with the name of such a key.
             if word[1] in (*HEAD_KEYS, *STEP_KEYS) and word[1] not in (*_SOLUTION_KEYS, "form", "controls"):
                 text = translatable("'{key}:' must be inside a ```lesson block.")
                 raise LessonError(path, paragraph.line, text.format(key=word[1]))
@@ -358,8 +358,8 @@ class SectionReader:
         raise ValueError(translatable("Expected syntax: {usage}").format(usage="form: COMMAND [KEY=VALUE…]"))
 
     def _command_sequence(self, text: str) -> tuple[LessonOrder, ...]:
-        # Only the lesson checker runs these commands. Give them a copy of the ``remember`` names, so that any names they define are not
-        # visible to the rest of the lesson.
+        # Only the lesson checker runs these commands, so any names that they define with ``remember`` must not be visible to the rest of
+        # the lesson. Parse them with a copy of the set of names.
         names = set(self._names)
         return tuple(
             read_order(part.strip(), names, on_zookeeper=self._on_zookeeper) for part in _UP_TO_SEMICOLON.findall(text) if part.strip()

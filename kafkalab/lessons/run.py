@@ -1,4 +1,4 @@
-"""Runs a lesson in a background thread, for the UI and the terminal."""
+"""Runs a lesson in a background thread. Used by both the desktop app and the CLI."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ class LessonRun:
         self._enqueue_action(LessonPlay.next)
 
     def close(self) -> None:
-        """Stop the lesson. A command that is already running is not interrupted until the lesson's cluster and clients are closed."""
+        """Stop the lesson. This does not interrupt a running command. To interrupt it, close the lesson's cluster and clients."""
         self._ending.set()
 
     def join(self, timeout_s: float | None = None) -> None:

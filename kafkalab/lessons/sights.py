@@ -1,4 +1,6 @@
-"""The names that lessons use for UI pages and controls, with their arguments. Arguments in brackets are optional."""
+"""Defines the names by which lessons refer to UI pages and controls, and the arguments that each name takes. Arguments in brackets are
+optional.
+"""
 
 from __future__ import annotations
 

@@ -34,8 +34,8 @@ class FormField(NamedTuple):
 
 
 class FormView(NamedTuple):
-    """The display state of a step's input form. It holds the first command in the form, plus the editable fields from all of the form's
-    commands.
+    """The display state of a step's input form. A form can cover several commands. This class holds the first command and the editable
+    fields of all the commands.
     """
 
     command: Call
@@ -57,8 +57,8 @@ class StepView:
     controls: tuple[str, ...] = ALL_CONTROLS
     """The UI controls to show on the step's page, in addition to the control named by the step's ``point`` key."""
     prefill: Call | None = None
-    """The command whose arguments are used to prefill a dialog, or None if the learner must solve the step on their own. The step's
-    ``point`` key names the UI control that opens the dialog.
+    """The command whose arguments are used to prefill a dialog. The dialog is opened by the UI control named in the step's ``point`` key.
+    None if the learner must complete the step without help.
     """
     form: FormView | None = None
     hints: tuple[Text, ...] = ()
@@ -81,7 +81,9 @@ class StepView:
     tools: str = ""
     python: str = ""
     replay: tuple[float, float] | None = None
-    """The wall clock time range that the learner can replay. It starts at the step's action and ends when the step is completed."""
+    """The period that the learner can replay, in wall clock time. It starts when the step's action is performed and ends when the step is
+    completed.
+    """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -54,8 +54,8 @@ class Decoder:
         return choice.kind in (FormatKind.TEXT, FormatKind.JSON) or (choice.kind is FormatKind.AUTO and not self._is_internal)
 
     def may_be_framed(self, side: Side) -> bool:
-        """Whether the data may need to be decoded from the schema registry wire format. This is the case if the format is auto-detected and
-        a schema registry is available.
+        """Whether the data may be in the schema registry wire format and need decoding. True if format detection is automatic and a schema
+        registry is available.
         """
         return self.is_verbatim(side) and self._formats[side].choice.may_block
 

@@ -15,8 +15,8 @@ from typing import Any, Final, Self
 from kafkalab.engine.common.texts import translatable
 
 DIGITS_MAX: Final = 4300
-"""The maximum number of digits in a number, which matches Python's own limit for integers. The cost of arithmetic grows quadratically with
-the number of digits.
+"""The maximum number of digits in a number. A limit is needed because the cost of arithmetic grows quadratically with the number of digits.
+The value matches Python's own limit for integers.
 """
 
 _NEGATIVE_ZERO: Final = re.compile(r"-0(?![.\d])")
@@ -61,7 +61,9 @@ class Number(Decimal):
 
 
 class JsonError(ValueError):
-    """Invalid or unreadable JSON. The message and ``reason`` (the message without the position) are shown to the user."""
+    """Raised for invalid or unreadable JSON. ``reason`` is the error message without the position. Both the full message and ``reason`` are
+    shown to the user.
+    """
 
     def __init__(self, text: str, position: int, reason: str) -> None:
         self.position, self.reason = position, reason
@@ -172,8 +174,8 @@ def json_pieces(data: Any, *, compact: bool = False, indent: int | None = None) 
     def new_line(depth: int) -> str:
         return "" if indent is None else "\n" + " " * (indent * depth)
 
-    # A stack with one entry for each object or array that is being written. Each entry holds an iterator over the remaining (prefix text,
-    # member) pairs, and the closing text.
+    # A stack with one entry for each object or array that is being written. An entry has two parts: an iterator over the remaining (prefix
+    # text, member) pairs, and the text that closes the object or array.
     unfinished: list[tuple[Iterator[tuple[str, Any]], str]] = [(iter([("", data)]), "")]
     while unfinished:
         for before, member in unfinished[-1][0]:

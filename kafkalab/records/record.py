@@ -70,7 +70,9 @@ Progress = Callable[[int, int], None]
 
 
 OnWait = Callable[[str], None]
-"""A callback that receives the reason an operation is waiting, such as a quota. It is called with an empty string when the wait is over."""
+"""A callback that is told why an operation is waiting, for example because a quota was exceeded. It is called with an empty string when the
+wait is over.
+"""
 
 
 class Read(Protocol):

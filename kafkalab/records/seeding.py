@@ -53,7 +53,9 @@ def unfetched(lab: LocalCluster, records: Sequence[SeededRecord]) -> list[Seeded
 
 
 def uncommitted(lab: LocalCluster, records: Sequence[SeededRecord], group: str | None = None) -> list[SeededRecord]:
-    """Return the records that the group has not committed or acknowledged. If no group is given, a commit by any group counts."""
+    """Return the records that the group has not committed or acknowledged. If no group is given, return the records that no group has
+    committed or acknowledged.
+    """
     with _client_of(lab) as client:
         groups = [listing.group_id for listing in list_groups(client)] if group is None else [group]
         committed = furthest_positions(client, groups)

@@ -25,7 +25,9 @@ INCOMPLETE: Final = translatable("Partition {partition} was not read completely:
 def read_query(
     query: RecordQuery, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None
 ) -> Generator[ListedRecord, None, None]:
-    """Yield all matches, oldest first, excluding control and aborted records. Fails instead of skipping an unreadable partition."""
+    """Yield all matching records, oldest first. Control records and aborted records are excluded. An unreadable partition causes an error
+    and is not skipped.
+    """
     wanted = compile_filter(query.filter, Decoder(query.topic, query.key_format, query.value_format), int(time.time() * 1000))
     with suppress(Cancelled), open_logs(query, cancel, on_wait) as logs:
         ranges = logs.ranges(query.partition)

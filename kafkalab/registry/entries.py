@@ -1,6 +1,6 @@
 """The registry's data types, and their encoding as records of the ``_schemas`` topic.
 
-Compaction compares keys byte by byte, so keys have the same field order and spacing as in Confluent's registry.
+Keys must have the same field order and spacing as in Confluent's registry, because compaction compares keys byte by byte.
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ NUMBER_MAX: Final = 2**31 - 1
 """The highest schema id and the highest version number."""
 LATEST: Final = -1
 ID_MARK_SUBJECT: Final = "__kafkalab_ids"
-"""The subject name used for the NOOP record that stores the highest schema id. That record preserves the id after its schema has been
-permanently deleted.
+"""The subject name of the NOOP record that stores the highest schema id. This record lets the registry remember the highest id, even if the
+schema with that id is permanently deleted.
 """
 
 Json = dict[str, Any]
@@ -64,7 +64,7 @@ class Version(msgspec.Struct, frozen=True):
 
     @property
     def guid(self) -> str:
-        """The identifier that serializers can put in a record header instead of the id."""
+        """The schema's GUID. Serializers can put it in a record header instead of using the numeric schema id."""
         return self.stored_guid or self.content.digest
 
     @property

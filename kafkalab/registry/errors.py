@@ -31,7 +31,7 @@ class Code(IntEnum):
 
 
 class RegistryError(Exception):
-    """A request has failed. ``code`` is a :class:`Code`, or an HTTP status if no code applies."""
+    """Raised when a registry request fails. ``code`` is a :class:`Code`, or an HTTP status if no code applies."""
 
     def __init__(self, code: int, message: str) -> None:
         super().__init__(message)

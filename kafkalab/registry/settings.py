@@ -49,7 +49,7 @@ def delete_config(store: Store, subject: str | None) -> Json:
 
 
 def get_mode(state: State, subject: str | None, *, inherited: bool) -> str:
-    """Return a subject's mode. It is an error if no mode is set on the subject, unless ``inherited`` is true."""
+    """Return a subject's mode. Raise an error if the subject has no explicit mode and ``inherited`` is false."""
     if not inherited and subject is not None and subject not in state.modes:
         raise RegistryError(Code.NO_SUBJECT_MODE, f"Subject '{subject}' does not have its own mode.")
     return state.mode(subject)

@@ -1,4 +1,4 @@
-"""The contents of the registry, rebuilt by applying the records of ``_schemas`` in order."""
+"""The registry's state, which is rebuilt by replaying the ``_schemas`` topic."""
 
 from __future__ import annotations
 

@@ -3,8 +3,8 @@
 The state is updated only with records read back from the topic, so it never contains uncommitted data. Only one change is written at a
 time. Each change is a single record batch, which Kafka stores atomically.
 
-A write that times out may still succeed later. The idempotent producer therefore keeps the batch and finishes writing it before the next
-change is prepared. Otherwise, the next change could assign the same id or version again.
+A write that times out may still succeed later. If the next change went ahead anyway, it could assign the same id or version again. To
+prevent this, the idempotent producer keeps the batch and finishes writing it before the next change is prepared.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ _PARTITION: Final = TopicPartition(TOPIC, 0)
 class Store:
     """The registry's state and the connection to its topic. It is thread-safe, and raises :class:`RegistryError` on failure.
 
-    :param client: the Kafka client, which the store closes. Its timeout limits each operation.
+    :param client: the Kafka client. The store is responsible for closing it. The client's timeout applies to each operation.
     :param replicas: returns the replication factor to use if the topic has to be created.
     :param on_change: called after the state has changed.
     """
@@ -112,7 +112,7 @@ class Store:
             yield
         except (ClientError, ApiError) as e:
             if not self._producer.in_doubt:
-                # The batch is known not to have been stored, so discard it instead of resending it.
+                # The batch was definitely not stored, so discard it instead of resending it.
                 self._producer = Producer(TOPIC, Codec.NONE)
             raise _registry_error(e) from e
         finally:
@@ -121,7 +121,7 @@ class Store:
 
     def _synchronize(self) -> State:
         """Complete any earlier write, and read the topic to its end."""
-        # A broker may still list a topic that was just deleted. In that case, the next attempt re-creates the topic.
+        # The first attempt can fail if the topic was just deleted but a broker still lists it. The retry then re-creates the topic.
         return retry_on_new(self._client, self._try_to_synchronize)
 
     def _try_to_synchronize(self) -> State:
@@ -140,13 +140,13 @@ class Store:
                 end_offset = self._write([id_mark(self._state.max_id)])
             self._next_offset = list_offsets(self._client, {_PARTITION: EARLIEST})[_PARTITION].offset
         if end_offset == self._next_offset + 1:
-            self._next_offset = end_offset  # The no-op record just written is the only new record, so there is nothing to read.
+            self._next_offset = end_offset  # The only new record is the no-op that was just written, so there is nothing to read.
         self._read_until(end_offset)
         self._loaded = self._state
         return self._state
 
     def _rewind(self) -> None:
-        # Keep the highest id so that ids are not reused. Clients may have cached schemas that no longer exist.
+        # Remember the highest schema id, so that ids are never reused. A client may still have a deleted schema cached under its old id.
         self._loaded, self._state, self._next_offset = None, State(self._state.max_id, self._state.default_level), 0
 
     def _complete_write(self) -> None:

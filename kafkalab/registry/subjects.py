@@ -43,10 +43,10 @@ class IncompatibleSchema(RegistryError):
 
 
 def register(store: Store, subject: str, given: Content, *, normalize: bool, schema_id: int | None, number: int | None) -> Version:
-    """Add a schema to a subject, or return the version that already has this schema.
+    """Register a schema under a subject. If the subject already has this schema, return the existing version.
 
     :param schema_id: the id to assign, which requires IMPORT mode.
-    :param number: the version number to assign. Outside IMPORT mode, it must be the next number.
+    :param number: the version number to assign. Except in IMPORT mode, it must be the subject's next version number.
     """
 
     def registered(state: State) -> Version | None:
@@ -145,14 +145,15 @@ def check_subject(subject: str | None) -> None:
 
 
 def check_writable(state: State, subject: str | None) -> None:
-    """Reject a change if the subject is in a read-only mode. None stands for the whole registry."""
+    """Reject a change if the subject is in a read-only mode. If the subject is None, check the mode of the whole registry."""
     if state.mode(subject).startswith("READONLY"):
         name = "The registry" if subject is None else f"Subject '{subject}'"
         raise RegistryError(Code.NOT_PERMITTED, f"{name} is in read-only mode.")
 
 
 def _find(state: State, candidates: Sequence[Version], content: Content, *, normalize: bool) -> Version | None:
-    # Serializers send only the schema, so a request without metadata or rules also matches a version that has them.
+    # If the request omits metadata or rules, ignore those fields when matching versions. This is needed because serializers send only the
+    # schema.
     similar = [
         version
         for version in reversed(candidates)

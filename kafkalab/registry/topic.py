@@ -23,7 +23,8 @@ defaults.
 def create_if_missing(client: KafkaClient, replicas: int) -> TopicMetadata:
     """Create the topic unless it exists, and return its current metadata.
 
-    :raises ClientError: if the brokers are unavailable, or if the existing topic could lose or reorder schemas.
+    :raises ClientError: if the brokers are unavailable, or if the topic already exists and is configured in a way that could lose or
+        reorder schemas.
     """
     try:
         topic = client.retry(lambda: client.topic(TOPIC, fresh=True), final=NO_SUCH_TOPIC)

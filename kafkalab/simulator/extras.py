@@ -1,5 +1,5 @@
-"""Additional simulation topics that may lose records through compaction, retention or unclean leader election. Each run uses some of these
-topics, and each topic has its own clients.
+"""Additional topics for the simulation. They are allowed to lose records through compaction, retention or unclean leader election. Each run
+uses a subset of these topics, and each topic has its own clients.
 """
 
 from __future__ import annotations

@@ -41,7 +41,8 @@ class WorldRecorder(Recorder):
 def record_world(world: SimWorld, path: Path | None, *, source: str, title: str) -> WorldRecorder:
     """Attach a recorder to a simulated cluster that has not started yet.
 
-    Without a path, the recording is kept in memory. A recording file is complete once the cluster is closed.
+    If ``path`` is None, the recording is kept in memory. Otherwise, it is written to that file, which is finalized when the cluster is
+    closed.
 
     :raises RecordingError: if the file cannot be created.
     """

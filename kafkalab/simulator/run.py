@@ -47,8 +47,8 @@ TOPIC: Final = "orders"
 GROUP: Final = "readers"
 BASE_CONFIG: Final[Mapping[str, str]] = {
     "min.insync.replicas": "2",
-    # As in Kafka, a broker stops trying to register after this timeout. Make the timeout long, because the simulated quorum always recovers
-    # eventually.
+    # As in Kafka, a broker stops trying to register after this timeout. Use a long timeout so that brokers keep trying until the simulated
+    # quorum recovers, which it always does.
     "initial.broker.registration.timeout.ms": "600000",
 }
 MEMBER_KINDS: Final[Mapping[str, type[SimMember]]] = {
@@ -167,7 +167,8 @@ def settings_of_seed(rng: Random) -> dict[str, str]:
         config["replica.lag.time.max.ms"] = rng.choice(("1500", "4000", "10000"))
     if rng.random() < 0.3:
         config["metadata.log.max.record.bytes.between.snapshots"] = rng.choice(("5000", "20000", "100000"))
-        # With retention this low, a node that was down for a minute has to fetch the leader's snapshot, in many chunks.
+        # Use very short retention and a small fetch size. A node that has been down for a minute must then download the leader's snapshot
+        # in many chunks.
         config["metadata.max.retention.bytes"] = "20000"
         config["internal.metadata.log.segment.bytes"] = "8192"
         config["controller.quorum.fetch.snapshot.max.bytes"] = "2000"
@@ -390,8 +391,8 @@ def _run(
     for client in clients:
         if client.unexpected:
             world.fail("unexpected refusal", f"{client.name}: {client.unexpected[0]} (of {len(client.unexpected)})")
-    # Fail the run if a consumer's offset was out of range. Group members are exempt. A member does not know the leader epoch before its
-    # first fetch, so it may fetch from a former leader whose log is shorter.
+    # Fail the run if a standalone consumer's offset was out of range. This can legitimately happen to a group member: it does not know the
+    # leader epoch before its first fetch, so it may fetch from a former leader whose log is shorter.
     for consumer in readers:
         if consumer.out_of_range:
             world.fail("offset out of range", f"{consumer.name}: {consumer.out_of_range[0]} (of {len(consumer.out_of_range)})")

@@ -19,7 +19,8 @@ def shrink(
     tell: Callable[[str], None] = lambda what: None,
     run: Callable[[int, RunSettings, Sequence[Episode] | None], RunOutcomes] = run_seed,
 ) -> RunOutcomes:
-    """Remove faults as long as the run still fails in the same way (delta debugging). Returns the smallest failing run found.
+    """Minimize a failing run by removing the faults that are not needed to reproduce the failure (delta debugging). Returns the smallest
+    failing run found.
 
     Faults that start after the failure are removed first, because they cannot have caused it.
     """

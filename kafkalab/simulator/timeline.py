@@ -2,8 +2,8 @@
 nodes emitted.
 
 The file contains one JSON object with the keys ``seed``, ``settings``, ``verdict``, ``detail``, ``episodes``, ``notes`` and ``events``.
-Each event has two timestamps: ``at_ms`` comes from the node's wall clock, and ``time_ms`` is the actual virtual time since the start of the
-run.
+Each event has two timestamps: ``at_ms`` comes from the node's wall clock, and ``time_ms`` is the simulated time that has elapsed since the
+start of the run.
 """
 
 from __future__ import annotations

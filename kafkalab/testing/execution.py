@@ -73,7 +73,8 @@ class Execution:
     def _report(self, host: ClusterHost) -> list[str]:
         if not host.hub.requests.settings.of_clients:
             return []
-        # Mark the applications as exited even if no summary is printed, because this also finalizes their summaries in the recording.
+        # Mark the applications as exited even in quiet mode, where no summary is printed. This call also finalizes the application
+        # summaries that are saved in the recording.
         host.mark_applications_exited()
         if self._is_quiet:
             return []

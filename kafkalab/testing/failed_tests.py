@@ -19,7 +19,7 @@ NAME_LENGTH_MAX: Final = 60
 
 
 def leave_recording(lab: Lab, item: pytest.Item, call: pytest.CallInfo[None], fixture: str) -> list[str]:
-    """Save the recording of a fixture's cluster, and return the lines to add to the test report."""
+    """Save the recording of the cluster that a test fixture started. Return the lines to add to the test report."""
     if not isinstance(lab, ReusableLab):
         return []
     name = re.sub(r"[^A-Za-z0-9_]+", "-", item.name)[:NAME_LENGTH_MAX].strip("-")

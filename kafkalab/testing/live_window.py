@@ -21,7 +21,8 @@ KEPT_NOTICE: Final = "The cluster is still running so that you can inspect it. C
 
 
 class LiveWindow:
-    """An app process that shows a cluster. The constructor waits until the app has connected, so that the app can display the whole run.
+    """Runs the desktop app in a separate process to display a cluster. The constructor waits until the app has connected, so that the app
+    does not miss the start of the run.
 
     :param is_cancelled: a callback that returns True to stop waiting for the app.
     :raises HostError: if the app does not open, for example because there is no display.
@@ -30,7 +31,7 @@ class LiveWindow:
     def __init__(self, cluster: LocalCluster, is_cancelled: Callable[[], bool] = lambda: False) -> None:
         self._is_cancelled = is_cancelled
         self._output = tempfile.TemporaryFile()  # noqa: SIM115
-        # The -P option keeps the modules of the project under test from shadowing the app's imports.
+        # Pass -P so that modules in the user's project cannot shadow the modules that the app imports.
         command = [sys.executable, "-P", "-m", "kafkalab", "app", "--attach", cluster.bootstrap_servers]
         self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=self._output, stderr=self._output)
         try:

@@ -1,4 +1,4 @@
-"""Helper functions that are imported by the tests generated with the app's *Copy as a test* action."""
+"""Helper functions for generated tests. The app's *Copy as a test* action generates tests that import this module."""
 
 from kafkalab.records.seeding import SeededRecord, seed, uncommitted, unfetched
 

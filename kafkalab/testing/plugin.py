@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 _FIXTURES: Final = ("kafkalab", "kafkalab_session")
 _running: Final[dict[str, Lab]] = {}
-"""The running clusters, keyed by fixture name. They are tracked here because a cluster is missing from the test's arguments if a fixture
-that depends on it has failed.
+"""The running clusters, keyed by fixture name. The test's arguments are not a reliable way to find a cluster: if a dependent fixture fails,
+the cluster is missing from the arguments.
 """
 
 
@@ -75,9 +75,9 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
             if marker.args:
                 raise ValueError("The marker takes keyword arguments only, such as @pytest.mark.kafkalab(brokers=3).")
             options |= {**marker.kwargs, "config": {**options["config"], **(marker.kwargs.get("config") or {})}}
-        # Some clusters cannot be reused between tests. With a user-specified data directory, a reset would delete the user's records. In
-        # ZooKeeper mode, a reset cannot undo a test's changes. With a fixed port, an idle cluster would keep other tests from using that
-        # port.
+        # Some clusters cannot be reused between tests. If the user chose the data directory, a reset would delete the user's records. In
+        # ZooKeeper mode, a reset cannot undo a test's changes. If the port is fixed, keeping the cluster running would prevent other tests
+        # from using that port.
         is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or any(
             map(options.get, ("data_dir", "port", "control_port", "schema_registry_port", "zookeeper"))
         )
@@ -104,7 +104,7 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
         yield lab
 
 
-# Use an old-style hook wrapper, because the user may have any version of pytest installed.
+# Use an old-style hook wrapper, so that the plugin also works with older versions of pytest.
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()

@@ -48,8 +48,8 @@ class LabPool:
     def take(self, options: Options) -> ReusableLab:
         """Take a clean cluster from the pool.
 
-        A cluster is reset when it is taken rather than when it is returned. At the time it is returned, other fixtures may not have closed
-        their clients yet.
+        The pool resets a cluster when a test acquires it, not when a test releases it. At release time, other fixtures may still have open
+        clients.
         """
         for entry in [entry for entry in self._idle if entry[0] == options]:
             lab = entry[1]

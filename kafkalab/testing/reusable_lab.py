@@ -32,7 +32,7 @@ class ReusableLab(Lab):
     _first_registry_url: str
 
     def prepare(self, topics: Iterable[NewTopic], *, is_recorded: bool = False) -> None:
-        """Start the cluster, create the internal topics and ``topics``, and remember that state.
+        """Start the cluster, and create both the internal topics and those in ``topics``. Then remember the resulting state.
 
         :param is_recorded: keep a recording in memory for :meth:`save_failure`, unless the cluster is already recording to a file.
         """
@@ -77,7 +77,7 @@ class ReusableLab(Lab):
         return True
 
     def save_failure(self, path: Path, title: str, detail: str) -> str:
-        """Mark the current time as a test failure in the recording, and save the recording. Returns the command line that opens the saved
+        """Add a marker for the test failure at the current time, and save the recording. Returns the command line that opens the saved
         file.
 
         :raises RecordingError: when the file cannot be written.
@@ -120,8 +120,8 @@ class ReusableLab(Lab):
     def _has_faults(self) -> bool:
         """Whether any faults have been injected. If so, the cluster cannot be reused.
 
-        A reset does not try to undo faults. Healing a link would deliver the previous test's requests. A killed broker could not rejoin
-        until its old session had expired.
+        Resetting the cluster does not undo faults, because undoing them would affect the next test. Restoring a network link would deliver
+        requests left over from the previous test. A killed broker could not rejoin until its old session had expired.
         """
         return self._runners() != self._first_runners or any(
             node.state is not RunState.RUNNING or node.faults or self._links.of(node_id) or self._clocks.offset_ms(node_id)

@@ -59,7 +59,7 @@ class _ConsumerGroups(GroupTool):
             group = describe_group(self.client, name)
         except ClientError as e:
             if isinstance(e, BrokerError) and e.error is Errors.GROUP_ID_NOT_FOUND and self.call.has("all-groups"):
-                # The group expired after it was listed. The other groups should still be shown.
+                # The group expired after it was listed. Report it as Dead instead of failing, so that the other groups are still shown.
                 return GroupDescription(name, "Dead", "", "", [])
             raise self.explain(name, e) from e
         if group.protocol not in CONSUMER_PROTOCOLS:

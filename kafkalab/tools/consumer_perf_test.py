@@ -76,8 +76,8 @@ def run(call: ToolCall) -> int:
 
 
 def accept_older(call: ToolCall) -> None:
-    """Map the deprecated names of the record count option and ``--command-config`` to their current names. Fails if no record count is
-    given.
+    """Accept ``--messages`` and ``--consumer.config`` as deprecated aliases for ``--num-records`` and ``--command-config``. Fails if no
+    record count is given.
     """
     call.one_of("messages", "num-records")
     options.accept_older(

@@ -81,8 +81,8 @@ def _create(call: ToolCall) -> None:
 def _describe(call: ToolCall) -> None:
     client, (names, owners) = call.client, _principals(call, "owner-principal")
     call.layout("Calling describe token operation for " + (f"owners: {java.show(names)}" if names else "current user."), style=None)
-    # A null owner list requests all tokens, whereas an empty list matches none. Kafka's tool claims to list all tokens in its help text,
-    # but it sends an empty list and therefore finds nothing.
+    # Send null rather than an empty owner list: null requests all tokens, whereas an empty list matches none. Kafka's tool sends an empty
+    # list and therefore finds nothing, although its help text says that it lists all tokens.
     response = client.ask(ApiKey.DESCRIBE_DELEGATION_TOKEN, {"owners": owners or None})
     check(response.error_code)
     call.layout(f"Total number of tokens : {len(response.tokens)}{_HEADER}")

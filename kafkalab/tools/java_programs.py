@@ -23,7 +23,7 @@ STARTED: Final = "Java runs as process"
 
 
 def provide_jars(kind: JavaKind, *, download: bool, kafka_home: str | None = None) -> None:
-    """Check that Java is installed, and download any missing jars if ``download`` is true or the user agrees at a prompt.
+    """Check that Java is installed, and download any missing jars. Ask the user before downloading, unless ``download`` is true.
 
     :raises HostError: if Java or the jars are unavailable. The message tells the user what to do.
     """
@@ -58,7 +58,7 @@ def run_java(call: ToolCall, kind: JavaKind, main_class: str, words_in: Callable
     """Run a Java class until it exits, and return its exit status. As with Kafka's scripts, extra jars can be added through ``CLASSPATH``.
 
     :param words_in: a callback that returns the Java program's arguments. It receives a temporary directory in which it may create files.
-    :param again: the tool name and arguments used to relaunch KafkaLab in the background if ``-daemon`` is given.
+    :param again: the tool name and arguments. If ``-daemon`` is given, they are used to relaunch KafkaLab in the background.
     """
     from kafkalab.lab.java.guard import guard_jar
     from kafkalab.lab.java.jars import class_path

@@ -51,7 +51,9 @@ CLASSES: Final[Mapping[str, str]] = {
     "VerifiableShareConsumer": "verifiable-share-consumer",
     "ZooKeeperMain": "zookeeper-shell",
 }
-"""Maps unqualified Java class names to tools. These names stayed the same when Kafka moved the classes between packages."""
+"""Maps Java class names to tools. The names omit the package, because Kafka has moved these classes between packages without renaming
+them.
+"""
 _PACKAGES: Final = ("kafka.", "org.apache.kafka.", "org.apache.zookeeper.")
 _STREAMS_EXAMPLES: Final = "org.apache.kafka.streams.examples."
 _SUCCESSORS: Final = {

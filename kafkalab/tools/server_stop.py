@@ -42,7 +42,7 @@ def _chosen(call: ToolCall, running: Sequence[RunningNode]) -> list[RunningNode]
     """
     node_id, role = call.number("node-id"), call.text("process-role")
     if call.words:
-        # Nodes cannot be selected by their properties file. Without this check, `kafka-server-stop.sh broker-2.properties` would stop every
+        # Passing a properties file does not select a node. Without this check, `kafka-server-stop.sh broker-2.properties` would stop every
         # node.
         if len(running) > 1 and node_id is None and role is None:
             raise UsageError(

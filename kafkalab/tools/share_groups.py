@@ -1,4 +1,6 @@
-"""kafka-share-groups.sh: manages share groups, whose members consume the same partitions like a queue (KIP-932)."""
+"""kafka-share-groups.sh: manages share groups (KIP-932). Share groups provide queue semantics by letting several members consume the same
+partition.
+"""
 
 from __future__ import annotations
 
@@ -47,8 +49,8 @@ class _ShareGroups(NewerGroupTool):
 
     def deletion_error(self, group: str) -> ToolError | None:
         obstacle = super().deletion_error(group)
-        # If the group is not a share group, report it as not found. This matches Kafka's share group tool, although its streams group tool
-        # behaves differently.
+        # If the group is not a share group, report it as not found, as Kafka's share group tool does. Kafka's streams group tool handles
+        # this case differently.
         return obstacle if obstacle is None or obstacle.error else refusal(Errors.GROUP_ID_NOT_FOUND, obstacle.message, hint=obstacle.hint)
 
     def _offsets(self, group: str) -> dict[TopicPartition, Any]:
@@ -104,7 +106,7 @@ class _ShareGroups(NewerGroupTool):
             if self.active_state(group):
                 raise refusal(Errors.NON_EMPTY_GROUP, f"Share group '{group}' is not empty.", hint=STOP_MEMBERS)
         except ToolError as e:
-            # Raise a usage error to exit with status 1. Kafka's tool uses that status only for these failures.
+            # Kafka's tool exits with status 1 for these failures, but not for others. Raise a usage error to get the same status.
             raise UsageError(e.message, hint=e.hint, error=e.error) from e
         before = self._offsets(group) if not topics or self.call.has("to-current") else {}
         starts = {partition: Committed(result.start_offset) for partition, result in before.items() if result.start_offset >= 0}

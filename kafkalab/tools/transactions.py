@@ -152,8 +152,7 @@ def _abort(call: ToolCall) -> None:
     partition = _partition(call)
     producer_id, epoch, coordinator_epoch = _producer_to_abort(call, partition)
     with _wrap_errors(call, f"abort transaction of producer {producer_id} with epoch {epoch} in {partition}", partition):
-        # Use 0 if the coordinator epoch is -1, which means that no transaction marker for this producer has been written to the partition
-        # yet.
+        # A coordinator epoch of -1 means that the partition has no transaction marker for this producer yet. Use 0 in that case.
         write_abort_marker(call.client, partition, producer_id, epoch, max(0, coordinator_epoch))
     call.data({**partition._asdict(), "producer_id": producer_id, "producer_epoch": epoch})
 

@@ -161,21 +161,21 @@ def _load(path: Path) -> None:
 # --- Korean particles ----------------------------------------------------------------------------------------
 
 _PARTICLES: Final = {"이(가)": "이가", "을(를)": "을를", "은(는)": "은는", "과(와)": "과와", "(으)로": ("으로", "로")}
-"""Maps each Korean particle to its two forms: the form used after a consonant and the form used after a vowel. The keys are the combined
-spellings that the translation catalogs use after a placeholder.
+"""Maps each Korean particle to the form used after a consonant and the form used after a vowel. Each key spells out both forms together,
+which is how the translation catalogs write a particle that follows a placeholder.
 """
 _ANY_PARTICLE: Final = "|".join(map(re.escape, _PARTICLES))
 _OPEN_PARTICLE: Final = re.compile(rf"\}}['\"’”]?(?:{_ANY_PARTICLE})")
 _DIGITS_SPOKEN: Final = dict(zip("0123456789", "영일이삼사오육칠팔구", strict=True))
 _FINALS: Final = 28
-"""The number of possible endings of a Hangul syllable. Syllables that differ only in their final consonant have consecutive code points.
-Index 0 means that there is no final consonant.
+"""The number of choices for the final consonant of a Hangul syllable, including none (index 0). Syllables that differ only in their final
+consonant have consecutive code points.
 """
 _FINAL_RIEUL: Final = 8
 
 
 class _KoreanTemplate(str):
-    """A template that contains a Korean particle, whose form depends on the value substituted before it."""
+    """A template that contains a Korean particle. The correct form of the particle depends on the value of the preceding placeholder."""
 
     def format(self, /, *args: object, **values: object) -> str:
         return with_particles(super().format(*args, **values))

@@ -271,8 +271,8 @@ class MainWindow(QMainWindow):
             self._slow.start()
 
     def _can_wait_for_tick(self, changes: ChangeSet) -> bool:
-        """Whether the refresh can wait for the next periodic update. This is the case if the changes come only from node heartbeats and are
-        not displayed in the inspector or a chart.
+        """Whether the refresh can wait for the next periodic update. It can wait if all the changes were caused by node heartbeats, and
+        neither the inspector nor a chart displays them.
         """
         cluster, link = self.cluster, self.selection.link
         if not changes.parts <= _HEARTBEAT_PARTS or (link is not None and link.kind in _HEARTBEAT_KINDS):
@@ -435,7 +435,9 @@ class MainWindow(QMainWindow):
         self.settings.save()
 
     def closeEvent(self, event: QCloseEvent) -> None:
-        """Stop the cluster first, and then close the window. A desktop logout is never blocked by a confirmation prompt."""
+        """Stop the cluster, and then close the window. If the user is logging out of the desktop, skip the confirmation prompt so that it
+        does not block the logout.
+        """
         if self._may_close:
             event.accept()
             return

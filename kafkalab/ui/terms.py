@@ -39,7 +39,7 @@ _EVERYDAY: Final = frozenset(
 )
 """Labels that use a glossary word in its everyday sense."""
 _IMPLIED: Final = {"Blocking": "last-stable-offset", "blocked by": "last-stable-offset", "Lock expires in": "acquisition-lock"}
-"""Labels that refer to a glossary term without containing its name, mapped to the term's id."""
+"""Maps labels to glossary term ids, for labels that refer to a term without containing the term's name."""
 BASIC_TERMS: Final = _NAMED | {
     "cluster",
     "consumer",
@@ -130,7 +130,7 @@ def as_term(text: str, term_id: str) -> str:
 
 
 def with_terms(english: str, translated: str = "", language: str = ENGLISH) -> str:
-    """Mark the glossary terms in a UI label. Terms are detected in the English text."""
+    """Mark the glossary terms in a UI label. For a translated label, the English original determines which terms to mark."""
     text = translated or english
     spans = list(_find(english))
     if text == english or not spans:

@@ -30,8 +30,8 @@ from kafkalab.workload.programs.presets import free_name
 class TopicIds:
     """Looks up the ids of non-internal topics. Not thread-safe.
 
-    :param hub: the cluster's telemetry hub, which reports a deletion as soon as it is committed and is not affected by injected faults.
-        Without a hub, each lookup sends a Metadata request.
+    :param hub: the cluster's telemetry hub. The hub reports a topic deletion as soon as the deletion is committed, regardless of any
+        injected faults. Without a hub, each lookup sends a Metadata request.
     """
 
     def __init__(self, client: KafkaClient, hub: TelemetryHub | None) -> None:
@@ -104,8 +104,8 @@ def await_topic(client: KafkaClient, topics: TopicIds, name: str) -> str:
 def claim_group(
     client: KafkaClient, store: TrafficStore, stem: str, topic: str, client_ids: Collection[str], field: str = "group_id"
 ) -> str:
-    """Choose the group id for the demo traffic. Reuse the previous group if it has no other members and no offsets for other topics.
-    Otherwise, pick an unused group id.
+    """Choose the group id for the demo traffic. Reuse the previous group, unless other consumers have joined it or it has offsets for other
+    topics. In that case, pick an unused group id.
 
     :param field: the field of :class:`TrafficState` that stores the group id.
     """
@@ -129,8 +129,8 @@ def claim_group(
 
 
 def remove_stale_offsets(client: KafkaClient, topics: TopicIds, group: str, topic: str, topic_id: str) -> None:
-    """Delete the demo group's offsets if the user has recreated the demo topic. Offsets are committed by topic name, so the demo consumers'
-    final commits may have been applied to the new topic.
+    """Delete the demo group's offsets if the user has recreated the demo topic. Commits identify a topic by name, so the demo consumers'
+    last commits for the old topic may have been stored for the new topic.
     """
     if topics.current().get(topic) in (None, topic_id):
         return
@@ -141,8 +141,8 @@ def remove_stale_offsets(client: KafkaClient, topics: TopicIds, group: str, topi
 def _topic_config(client: KafkaClient) -> dict[str, str]:
     """Return the config overrides for the demo topic.
 
-    If the topic has three or more replicas, min.insync.replicas is raised from 1 to 2. It is not raised for fewer replicas, because a
-    single broker failure would then block all writes.
+    If the topic has three or more replicas, min.insync.replicas is raised from 1 to 2. With fewer replicas it stays at 1, because a value
+    of 2 would let a single broker failure block all writes.
     """
     broker = client.metadata(()).controller_id
     replicas = int(broker_value(client, broker, "default.replication.factor"))

@@ -10,8 +10,8 @@ BACKLOG_MAX_S: Final = 0.25
 EPSILON: Final = 1e-6
 BURST_RECORDS_MAX: Final = 50
 BURST_INTERVAL_MAX_S: Final = 0.25
-"""The maximum interval between bursts of records. It equals the interval at which the UI samples rates, and both are aligned to the wall
-clock. As a result, every sample covers the same number of bursts.
+"""The maximum interval between bursts of records. It matches the UI's rate sampling interval. Bursts and samples are both aligned to the
+wall clock, so every sample covers the same number of bursts.
 """
 BURST_INTERVAL_MIN_S: Final = 0.005
 

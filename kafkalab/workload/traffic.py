@@ -1,7 +1,7 @@
 """The demo traffic: a predefined set of built-in clients that run in threads and use their own topic and groups.
 
-Calls that start, stop or reconfigure the traffic return without waiting for the cluster. If the cluster is unresponsive, this is reflected
-in the counters and in ``last_error``.
+Calls that start, stop or reconfigure the traffic return without waiting for the cluster. To detect an unresponsive cluster, check the
+counters and ``last_error``.
 """
 
 from __future__ import annotations
@@ -98,10 +98,10 @@ class _Run:
 class Workload:
     """Starts and stops the demo traffic. All methods can be called from any thread.
 
-    :param topic: the topic to use, even if it already exists. By default, the demo uses only a topic that it created itself.
+    :param topic: the topic to use, which may be an existing topic. If no topic is given, the demo uses only a topic that it created itself.
     :param group_id: the consumer group to use, even if it already exists. By default, the demo creates two groups.
-    :param data_dir: the cluster's data directory. It is used to save whether the demo traffic is enabled, and which topic and groups were
-        created for it.
+    :param data_dir: the cluster's data directory. The demo traffic saves its state there: whether it is enabled, and which topic and groups
+        it created.
     :param hub: the cluster's telemetry; see :class:`~kafkalab.workload.ownership.TopicIds`.
     """
 

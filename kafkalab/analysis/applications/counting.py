@@ -1,4 +1,4 @@
-"""Counts each application's records from the ledger's data, which is complete even when requests are sampled."""
+"""Counts each application's records. The counts come from the ledger, so they are complete even when requests are sampled."""
 
 from __future__ import annotations
 
@@ -80,9 +80,9 @@ class RecordCounter:
                     reading.is_exact = False
 
     def take_totals(self, topic: str, level: LedgerLevel | None) -> None:
-        """Add the change in a topic's ledger totals to each application's record counts.
+        """Update each application's record counts when a topic's ledger totals change.
 
-        Only the change is added, so that the counts are preserved when the topic is deleted or the ledger is cleared.
+        Adding deltas instead of copying the totals preserves the counts when the topic is deleted or the ledger is cleared.
         """
         before = self._totals.pop(topic, {})
         if level is None:
@@ -152,7 +152,7 @@ def _progress_in(reading: Reading, place: LogPlace, client: TrackedClient) -> Pr
 def _track_start(progress: Progress, client: TrackedClient, session: GroupSession | None, offset: int) -> None:
     is_new_run = progress.first_offset < 0 or client.instance is not progress.client.instance
     if is_new_run or (session is not progress.session and offset != progress.position):
-        # Do not count a restart when the partition has only moved from one running group member to another.
+        # If the partition was simply reassigned from one running group member to another, do not count that as a consumer restart.
         is_repeat = offset == progress.first_offset and progress.session is not None and not progress.session.is_active
         progress.starts = progress.starts + 1 if is_repeat else 1
         progress.has_earlier_range = progress.first_offset >= 0
@@ -175,8 +175,8 @@ def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:
     progress = _progress_in(application.reading(fact.group, topic), fact.place, client)
     is_set_by_tool = fact.is_commit and not session.has_joined and client is not progress.client
     if is_set_by_tool or (not fact.is_commit and fact.offset < progress.reported_commit):
-        # The group's offsets were reset, so the consumer is rereading the records on purpose. Clear the count of restarts at the same
-        # offset.
+        # The group's offsets were reset, so the consumer is expected to reread records. Clear the counter that tracks how often it has
+        # restarted from the same offset.
         progress.starts = 0
     if fact.is_commit and fact.offset > progress.reported_commit:
         client.instance.advanced_ms = fact.at_ms

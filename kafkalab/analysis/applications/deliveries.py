@@ -1,4 +1,4 @@
-"""Keeps the latest Fetch responses sent to each application. If a consumer gets stuck on a record, that record can be inspected later."""
+"""Keeps the latest Fetch responses sent to each application, so that the user can inspect a record that a consumer is stuck on."""
 
 from __future__ import annotations
 

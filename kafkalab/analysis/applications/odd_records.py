@@ -1,7 +1,7 @@
 """Determines how a record differs from its neighbors. Such a difference usually explains why a consumer fails on the record.
 
-Field and header names are part of a record's contents, so message templates must use the ``key`` placeholder for them. This ensures that
-the names are redacted when a recording is saved without record contents.
+Message templates must use the ``key`` placeholder for field names and header names. These names come from the records, so they must be
+redacted when a recording is saved without record contents. The placeholder marks them for redaction.
 """
 
 from __future__ import annotations
@@ -51,8 +51,8 @@ class _Shape(NamedTuple):
 def find_odd_record(records: Sequence[Record], offset: int) -> OddRecord | None:
     """Return the first record at or after ``offset`` that differs from its neighbors, or None.
 
-    The record at ``offset`` is checked for every kind of difference. Later records are less likely to have caused the consumer's failure,
-    so only their format is checked.
+    All checks are applied to the record at ``offset``. Later records are less likely to have caused the consumer's failure, so only their
+    format is checked.
     """
     shapes = [_shape(record) for record in records]
     if len(shapes) <= PEERS_MIN:
@@ -75,14 +75,15 @@ def _shape(record: Record) -> _Shape:
     if not value:
         return _Shape(record, "null" if value is None else "empty")
     if value[0] == 0 and len(value) >= _SCHEMA_PREFIX_BYTES:
-        # A big-endian integer can also start with a zero byte. An all-zero prefix cannot be a schema header, because schema ids start at 1.
+        # A leading zero byte does not always mean a schema header, because a big-endian integer can start with one too. Schema ids start at
+        # 1, so treat an all-zero prefix as plain binary data.
         return _Shape(record, "schema" if any(value[:_SCHEMA_PREFIX_BYTES]) else "binary")
     try:
         parsed = json.loads(value.decode())
     except UnicodeDecodeError:
         return _Shape(record, "binary")
     except (ValueError, RecursionError):
-        # Protobuf and Avro values are often valid UTF-8 by chance. Distinguish them from text by the control characters that they contain.
+        # Protobuf and Avro values often happen to be valid UTF-8. Unlike text, they contain control characters, so check for those.
         return _Shape(record, "text" if "".join(value.decode().split()).isprintable() else "binary")
     return _Shape(record, "json", {name: _JSON_TYPES[type(item)] for name, item in parsed.items()} if isinstance(parsed, dict) else None)
 
@@ -102,7 +103,7 @@ def _is_utf8(value: bytes) -> bool:
 
 
 def _detail_differences(shape: _Shape, peers: Sequence[_Shape]) -> Iterator[str]:
-    """Yield a sentence for each way in which a record differs from all its neighbors, such as a missing key or another schema id."""
+    """Yield a sentence for each way in which a record differs from all its neighbors, such as a missing key or a different schema id."""
     record, others = shape.record, [peer.record for peer in peers]
     offset, value = record.offset, record.value or b""
     if all(peer.fields is not None for peer in peers):
@@ -127,7 +128,7 @@ def _field_differences(shape: _Shape, peers: Sequence[dict[str, str]]) -> Iterat
         actual = (shape.fields or {}).get(name)
         if actual == usual or any(fields.get(name) != usual for fields in peers):
             continue
-        # Replace unpaired surrogates. A JSON escape can produce them, and they cannot be stored or printed.
+        # Replace unpaired surrogates, which cannot be stored or printed. They can come from escape sequences in JSON.
         shown = name[:NAME_LENGTH_MAX].encode(errors="replace").decode()
         if actual is None:
             text = translatable("The record at offset {offset} has no “{key}” field, unlike the others.")

@@ -35,7 +35,9 @@ _WAITS: Final[Mapping[int, Wait]] = {
 
 
 class Sample(Protocol):
-    """A sampled request that represents ``weight`` captured requests. The diagnoses reuse its decoded request and response."""
+    """A request in the sample. It stands in for ``weight`` captured requests. The request and its response are decoded once and shared with
+    the diagnostic checks.
+    """
 
     row: Row
     connection: ConnectionId
@@ -53,7 +55,7 @@ class Sample(Protocol):
 
 
 def read_request(client: TrackedClient, sample: Sample) -> None:
-    """Update the tracked state of a client, its instance and its application from a completed request."""
+    """Use a completed request to update the tracked state of the client, its application instance and its application."""
     row, instance = sample.row, client.instance
     client.last_request = row.id
     instance.apis.add(row.api_key)
@@ -179,8 +181,8 @@ def _produce(client: TrackedClient, sample: Sample) -> None:
 
 def _on_end_transaction(client: TrackedClient, sample: Sample) -> None:
     if not sample.row.is_delivered:
-        # The request may have taken effect, but it is skipped to avoid double counting if the client retries. The counts are therefore
-        # lower bounds.
+        # Do not count this request, because a retry by the client would count the transaction twice. The request may still have taken
+        # effect, so mark the counts as lower bounds.
         client.instance.application.sampled_apis.add(ApiKey.END_TXN)
     elif not sample.row.error_code:
         client.instance.application.transactions[sample.request.committed] += 1

@@ -18,7 +18,7 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 ENTRIES_MAX: Final = 256
-"""The size limit for an application's instance and topic tables, and for each instance's client table."""
+"""The maximum number of instances per application, topics per application, and clients per instance."""
 SESSIONS_MAX: Final = 32
 SETUP_APIS: Final = frozenset(
     {*apis_with(ApiRole.HANDSHAKE, ApiRole.REPORT), ApiKey.METADATA, ApiKey.FIND_COORDINATOR, ApiKey.INIT_PRODUCER_ID}
@@ -30,7 +30,7 @@ Wait = Literal["join", "records", "acks", "commit", "quota", "rule"]
 
 
 def entry(table: dict[K, V], key: K, create: Callable[[], V], limit: int = ENTRIES_MAX) -> V:
-    """Return a table's entry, creating it if necessary. A full table evicts its least recently used entry."""
+    """Return an entry from a table, creating the entry if necessary. If the table is full, the least recently used entry is evicted."""
     value = table[key] = table.pop(key) if key in table else create()
     if len(table) > limit:
         del table[next(iter(table))]
@@ -133,7 +133,7 @@ class Instance:
     """
     is_seen_from_start: bool = True
     milestone_ms: float = 0.0
-    """When the instance last reached a new milestone, such as joining a group or receiving its first records."""
+    """The time of the instance's latest milestone, such as joining a group or receiving its first records."""
     advanced_ms: float = 0.0
     """When a committed offset last advanced in any of the instance's partitions."""
     connections: set[ConnectionId] = field(default_factory=set)
@@ -175,8 +175,8 @@ class Progress:
     session: GroupSession | None = None
     first_offset: int = -1
     has_earlier_range: bool = False
-    """Whether the application had already fetched records from this partition in an earlier run or group session, before it started reading
-    at ``first_offset``.
+    """Whether the application fetched records from this partition in an earlier run or group session. Those fetches precede the read that
+    starts at ``first_offset``.
     """
     position: int = -1
     records_end: int = -1
@@ -192,8 +192,8 @@ class Progress:
     starts: int = 0
     """The number of consecutive group sessions that started reading at ``first_offset``."""
     reported_commit: int = -1
-    """The committed offset that the brokers reported to the ledger. Fetches arrive in the same reports, so this value is never more recent
-    than the fetch data, whereas ``committed`` can be.
+    """The committed offset, as given in the brokers' reports to the ledger. The same reports describe fetches, so this value is never newer
+    than the fetch data. ``committed`` has no such guarantee.
     """
     ignores_commits: bool = False
     """Whether the consumer started reading at an offset below the group's committed offset."""
@@ -201,7 +201,7 @@ class Progress:
     lag: int = 0
     stalled_offset: int = -1
     stalled_ms: float = 0.0
-    """The duration of the latest stall. It is kept after the application stops reading."""
+    """How long the most recent stall lasted. The value is retained even after the application stops reading the partition."""
     stalled_since_ms: float | None = None
     """The time at which the application stopped making progress despite having unread records. None if the application no longer reads the
     partition.
@@ -214,8 +214,8 @@ class Progress:
 
 @dataclass(slots=True, eq=False)
 class Reading:
-    """Tracks an application's consumption of a topic in one consumer group. The group id is empty if the consumer has no group or its group
-    cannot be determined.
+    """Tracks how an application consumes one topic as part of one consumer group. The group id is empty if the consumer has no group or its
+    group cannot be determined.
     """
 
     group: str

@@ -53,7 +53,7 @@ def _library(connection: CapturedConnection, library_of: Callable[[CapturedConne
 
 
 def _writes(topic: str, writing: Writing) -> TopicWrites:
-    # The ledger counts every record sent with acks=0 as in doubt, so subtract those records from the in-doubt count.
+    # Exclude records sent with acks=0 from the in-doubt count. They are never acknowledged, so the ledger treats all of them as in doubt.
     counts = writing.counts - Counter(in_doubt=writing.counts["without_acks"])
     return TopicWrites(topic, **counts, is_exact=writing.is_exact)
 

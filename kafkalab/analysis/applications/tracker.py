@@ -40,8 +40,8 @@ RESTART_MS_MIN: Final = 2_000
 the process id is unknown.
 """
 PID_REUSE_MS_MIN: Final = 15_000
-"""How long after a process exits its pid may be attributed to a new run. The delay is needed because a busy broker may still be handling
-requests from the old process.
+"""The minimum time after a process exits before a client with the same pid can count as a new run. Until then, a busy broker may still be
+handling requests from the old process.
 """
 RECONNECT_MS_MAX: Final = 60_000
 """The time within which a disconnected application instance is expected to reconnect or exit."""
@@ -82,7 +82,9 @@ class ApplicationTracker:
         self._library_of = library_of
         self._application_of = application_of
         self._carried_over: dict[tuple[str, str, str], deque[GroupSession]] = {}
-        """The group sessions from before the last :meth:`clear`, which are needed to attribute later fetches to their groups."""
+        """The group sessions that existed before the last call to :meth:`clear`. They are kept so that later fetches can still be matched
+        to their groups.
+        """
         self._counter = RecordCounter(self.by_name, self._client)
 
     def clear(self) -> None:
@@ -130,7 +132,7 @@ class ApplicationTracker:
             self._counter.take_totals(topic, level)
 
     def mark_exited(self) -> None:
-        """Treat all disconnected instances as exited, even if their process was never identified."""
+        """Treat every disconnected application instance as having exited, even if its process was never identified."""
         for application in self.by_name.values():
             for instance in application.instances:
                 if not instance.connections:
@@ -173,7 +175,8 @@ class ApplicationTracker:
         self.summaries.pop(application.name, None)
 
     def _is_stray_connection(self, application: Application) -> bool:
-        """Whether this entry is not a separate application, but just a short-lived connection from a process that is already tracked.
+        """Whether this entry was mistaken for a separate application. Such an entry is really a short-lived connection from a process that
+        is already tracked.
 
         This happens when a connection closes before its process can be identified.
         """
@@ -278,7 +281,9 @@ def _disconnect(client: TrackedClient, sample: Sample) -> None:
 
 
 def _check_ended(instance: Instance, is_alive: Callable[[int], bool], now_ms: float) -> None:
-    """Check whether a disconnected application instance has exited. It may still be running if a broker closed the connections."""
+    """Check whether a disconnected application instance has exited. Having no connections does not prove this, because a broker may have
+    closed them.
+    """
     is_overdue = now_ms - instance.last_ms > RECONNECT_MS_MAX
     if instance.connections or instance.has_exited or (is_overdue and instance.ended_ms is not None):
         return

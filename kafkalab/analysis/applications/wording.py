@@ -1,6 +1,6 @@
 """Builds the short, translatable text summary of a client application.
 
-Durations that keep growing are rounded coarsely, so that the summary of an idle application rarely changes.
+Elapsed times are rounded coarsely. Otherwise, the summary would keep changing even while the application is idle.
 """
 
 from __future__ import annotations
@@ -66,7 +66,7 @@ def _count(count: int, *, is_exact: bool = True) -> str:
 
 
 def _format_duration(span_ms: float, *, is_growing: bool) -> str:
-    """Format a duration. If the period has not ended yet, round it down to one significant digit."""
+    """Format a duration. If the duration is still increasing, round it down to one significant digit."""
     template, value = translatable("{value:g} s"), span_ms / 1000
     if value >= 120:
         template, value = translatable("{value:g} min"), value / 60

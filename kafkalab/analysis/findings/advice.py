@@ -64,7 +64,8 @@ def spelled(setting: str, *libraries: str) -> str:
 
 
 def adapted(template: str, setting: str, libraries: Sequence[str], *, is_streams: bool = False) -> tuple[str, str]:
-    """Return the advice and the config name for a client that uses one of ``libraries``.
+    """Adapt the advice and the config name to the client's library, and return both. ``libraries`` lists the libraries that the client may
+    be using.
 
     :param template: the advice, which may contain a ``{setting}`` placeholder.
     :param is_streams: whether the client belongs to Kafka Streams, which ignores Spring Boot's producer and consumer properties.

@@ -19,8 +19,8 @@ class Burst:
     """Counts the requests or connection events within one time window."""
 
     client: Client
-    """The client that the finding is attributed to. It stays the same for later bursts with the same key, so that generated ids such as
-    ``producer-1`` and ``producer-2`` do not each get a separate finding.
+    """The client that the finding is attributed to. Later bursts with the same key keep this client. Otherwise, each generated client id
+    (``producer-1``, ``producer-2`` and so on) would get a separate finding.
     """
     first_ms: float
     first: RequestId

@@ -17,7 +17,7 @@ SYMPTOM_DELAY_MS: Final = 15_000
 def root_causes(findings: Iterable[Finding], symptoms: Mapping[str, Collection[str]]) -> list[Finding]:
     """Drop findings that are symptoms of another finding, and merge findings that differ only in a generated client id.
 
-    :param symptoms: maps each finding kind to the finding kinds and error names that are its symptoms.
+    :param symptoms: maps each kind of finding to its symptoms. A symptom is either another kind of finding or an error name.
     """
     by_client: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in findings:

@@ -38,7 +38,9 @@ class Client(NamedTuple):
 
     @property
     def family(self) -> Client:
-        """The identity shared by clients whose generated ids differ only in their counter, such as ``producer-*``."""
+        """This client with the counter in its generated id replaced by a wildcard, for example ``producer-*``. Clients that differ only in
+        that counter have the same family.
+        """
         return Client(self.application, family_of(self.client_id))
 
     def __str__(self) -> str:

@@ -33,7 +33,7 @@ class ClientDiagnosis:
     """The name of the relevant config, as used by the Java client."""
     severity: ClassVar[Severity] = "warning"
     warns_after_ms: ClassVar[float] = 0
-    """A finding starts as a hint, and becomes a warning once it has been active for this long with no cluster faults."""
+    """How long a finding must stay active, with no faults in the cluster, before it is escalated from a hint to a warning."""
     lasts_ms: ClassVar[float] = 60_000
     """A finding expires if it is not reported again within this time. Use 0 if :meth:`review` keeps reporting the problem for as long as it
     persists.
@@ -42,8 +42,8 @@ class ClientDiagnosis:
     """The API keys of the requests to pass to :meth:`on_request`. Include ``OPENED`` or ``CLOSED`` to receive connection events."""
     events: ClassVar[tuple[type[Event], ...]] = ()
     explains: ClassVar[Collection[str]] = ()
-    """The finding kinds and Kafka error names that are symptoms of this problem. A symptom is hidden if this problem is reported for the
-    same client, group and topic.
+    """The finding kinds and Kafka error names that are symptoms of this problem. When this problem is reported, its symptoms are hidden for
+    the same client, group and topic.
     """
     explained_by: ClassVar[Collection[str]] = ()
     """The finding kinds that are root causes of this problem and are shown in its place. This is the inverse of ``explains``."""
@@ -53,7 +53,7 @@ class ClientDiagnosis:
     def __init__(self, cluster: ClusterMirror) -> None:
         self.cluster = cluster
         self.findings: Recent[tuple[Client, str], Finding] = Recent(FINDINGS_PER_KIND_MAX)
-        # The messages of findings that expired without being fixed, because the client stopped sending requests.
+        # The messages for findings that expired only because the client stopped sending requests. These problems were never fixed.
         self._unresolved: dict[tuple[Client, str], str] = {}
 
     def on_request(self, seen: Seen) -> None:
@@ -76,7 +76,7 @@ class ClientDiagnosis:
         return self.cluster.setting(client, self.setting)
 
     def graded(self, client: Client, subject: str = "", *, is_warning: bool) -> Severity:
-        """Choose between hint and warning severity for a finding. An active warning is never downgraded."""
+        """Decide whether a finding is a hint or a warning. An active warning is never downgraded to a hint."""
         before = self.findings.get((client, subject))
         return "warning" if is_warning or (before is not None and before.is_warning and not before.is_over) else "hint"
 
@@ -99,7 +99,7 @@ class ClientDiagnosis:
         """Create or update the finding for the given client and subject.
 
         :param client: the responsible client, or ``CLUSTER``.
-        :param since_ms: when the problem started, if that was before its first report.
+        :param since_ms: the time when the problem started. Pass this if the problem started before it was first reported.
         """
         cluster = self.cluster
         before = self.findings.get((client, subject))
@@ -112,7 +112,7 @@ class ClientDiagnosis:
         libraries = cluster.libraries.candidates(client)
         advice, name = adapted(advice or self.advice, setting, libraries, is_streams=cluster.is_streams_application(group))
         ids = list(dict.fromkeys([*(() if before is None else before.request_ids), *proof]))
-        # Keep the earliest requests, which show how the problem started, and the latest requests, which show that it continues.
+        # Keep both the earliest and the latest requests. They show how the problem started and that it is still occurring.
         del ids[PROOFS_MAX // 2 : -PROOFS_MAX // 2]
         self.findings[client, subject] = Finding(
             kind=self.kind,

@@ -65,8 +65,8 @@ class Examiner:
         cluster = self._cluster
         cluster.now_ms, cluster.schemas = now_ms, schemas
         cluster.take_levels(levels)
-        # Sort by id first to break ties, because requests that a node reads at the same time share a timestamp. The next sort is by time
-        # and is stable, so it preserves this order.
+        # Requests that a node reads together have the same timestamp, so break ties by id. This is done by sorting by id first, and then
+        # applying a stable sort by time.
         news: list[Seen | Event] = [*sorted(self._sampler.take(update, now_ms), key=attrgetter("id")), *events]
         for new in sorted(news, key=attrgetter("at_ms")):
             if isinstance(new, Seen):
@@ -99,7 +99,7 @@ class Examiner:
     def _run_guarded(self, step: Callable[..., None], *arguments: Any) -> None:
         """Run one step of a diagnosis and catch any exception. A repeated failure is logged only once.
 
-        Clients can send arbitrary data, and one failing diagnosis must not stop the other diagnoses.
+        Clients can send arbitrary data, which may cause a diagnosis to raise an exception. The other diagnoses must still run.
         """
         try:
             step(*arguments)

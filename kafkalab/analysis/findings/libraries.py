@@ -51,7 +51,8 @@ def library_of(connection: CapturedConnection) -> str:
     """Identify a connection's client library from its software name or default client id. Return an empty string if the library
     is unknown.
     """
-    # librdkafka wrappers send their own name as the software name, and may mention librdkafka in the software version.
+    # A client library that wraps librdkafka reports its own name as the software name. It may mention librdkafka in the software version
+    # field instead.
     software = f"{connection.software_name} {connection.software_version}".strip().lower()
     if software:
         return next((library for mark, library in _MARKS if mark in software), "")
@@ -90,7 +91,9 @@ class Libraries:
                 evidence.library = _ASSIGNORS.get(protocol.name, evidence.library)
 
     def candidates(self, client: Client) -> tuple[str, ...]:
-        """Return the libraries that are consistent with every request sent by the client's most recently active instance."""
+        """Return the libraries that the client could be using. A library qualifies if it could have sent every request seen from the
+        client's most recently active instance.
+        """
         evidence = self._latest.get(client, _Evidence())
         if evidence.library:
             return (evidence.library,)
@@ -98,7 +101,7 @@ class Libraries:
         if not any(api == ApiKey.API_VERSIONS for api, _ in evidence.versions):
             return ()
         libraries = list(_VERSIONS[ApiKey.API_VERSIONS])
-        # kafka-python 2.0 sends a version 0 Metadata request right after its ApiVersions request.
+        # Rule out kafka-python 2.0 if the client sent no Metadata v0 request. That library always sends one right after ApiVersions.
         if (ApiKey.METADATA, 0) not in evidence.versions:
             libraries.remove(KAFKA_PYTHON)
         return tuple(library for library in libraries if all(version in _VERSIONS[api][library] for api, version in evidence.versions))

@@ -1,4 +1,6 @@
-"""Extracts group member details that telemetry does not provide from the requests that members send to their coordinators."""
+"""Extracts details about group members from the requests that they send to their coordinators. These details are not available in
+telemetry.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +51,8 @@ class Members(Recent[str, SeenMember]):
 
     def __init__(self) -> None:
         super().__init__()
-        # Telemetry events arrive before captured requests, so a short-lived member's removal can be seen before its join request.
+        # Telemetry events arrive sooner than captured requests. If a member leaves quickly, we may therefore see its removal before we see
+        # its join request.
         self._gone_ms: Recent[str, float] = Recent()
 
     def of_client(self, client: Client, at_ms: float) -> list[SeenMember]:

@@ -1,4 +1,6 @@
-"""The base class for diagnoses that check an application's summary for missing steps, such as never fetching or never committing."""
+"""The base class for diagnoses that use an application's summary to detect something that it never did, such as fetching records or
+committing offsets.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +13,9 @@ from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
 from kafkalab.analysis.findings.view import ClusterMirror
 
 REJECTIONS: Final = ("rejected-request", "rejected-connection", "login-storm", "removed-version", "address-not-reached", "unknown-topic")
-"""The finding kinds that report a rejection by a broker. Such a finding explains why an application made no progress."""
+"""The kinds of finding that mean a broker rejected the client or its requests. Such a finding explains why an application made no
+progress.
+"""
 GROUP_FAILURES: Final = ("max-poll-interval", "missed-heartbeats", "same-instance-id", "rebalance-loop")
 AFTERMATH_MS: Final = 10_000
 """The grace period after a cluster fault, during which an application is not blamed for a lack of progress."""
@@ -27,7 +31,7 @@ class OutcomeDiagnosis(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self.cleared_ms = cluster.now_ms
-        """The time at which the findings were last cleared. Application summaries are not cleared with the findings, so earlier activity
+        """The time at which the findings were last cleared. The application summaries still contain activity from before this time, which
         must be ignored.
         """
 

@@ -19,12 +19,12 @@ from kafkalab.engine.telemetry.ring import Delivery
 
 _GROUP_ROLES: Final = (ApiRole.HEARTBEAT, ApiRole.MEMBERSHIP, ApiRole.COMMIT)
 _MEMBERSHIP: Final = "membership"
-"""Used in place of the API name for group membership errors. A member recovers from these errors by rejoining the group rather than by
-retrying the request.
+"""A placeholder that replaces the API name when an error concerns group membership. These errors are not tied to one API, because a member
+recovers by rejoining the group rather than by retrying the request.
 """
 _NON_MEMBER_COMMIT: Final = "non-member commit"
-"""Used in place of the API name for commits from outside the group. Otherwise, a successful commit by a group member in the same
-application would count as a retry of the rejected commit.
+"""A pseudo API name for offset commits from clients that are not group members. It keeps these commits separate from members' commits.
+Otherwise, if a non-member's commit were rejected, a member's commit from the same application could be mistaken for a successful retry.
 """
 
 
@@ -69,7 +69,7 @@ class Rejections:
     def __init__(self) -> None:
         self._failures: Recent[tuple[Operation, str], Rejection] = Recent(500)
         self._succeeded_ms: Recent[Operation, float] = Recent(10_000)
-        # The last time that successful requests were left out of the sample, keyed by client name and API.
+        # For each client name and API, the last time that request sampling skipped a successful request.
         self._skipped_ms: Recent[tuple[str, str], float] = Recent()
         self._member_connections: Recent[ConnectionId, None] = Recent()
 
@@ -113,8 +113,8 @@ class Rejections:
                 del self._failures[key]
 
     def _is_non_member_commit(self, seen: Seen) -> bool:
-        """Whether a commit came from outside the group. The connection is checked as well as the request, because a member that is about to
-        rejoin can also commit without a member id.
+        """Whether a commit came from outside the group. A missing member id is not enough to tell, because a member that is about to rejoin
+        can also commit without one. The connection is therefore checked too.
         """
         if seen.row.api_key != ApiKey.OFFSET_COMMIT or seen.connection in self._member_connections:
             return False

@@ -26,9 +26,9 @@ ROWS_PER_SECOND: Final = 50
 ALL_ROWS_PER_SECOND: Final = 200
 """The total sampling budget, shared by all busy clients."""
 BYTES_PER_ROW: Final = 10_240
-"""A large request is charged one extra row from the sampling budget for each multiple of this size.
+"""A large request uses more of the sampling budget. It counts as one extra row for every ``BYTES_PER_ROW`` bytes.
 
-With this value, sampling starts at about the same throughput at which the capture starts to truncate messages.
+The value is chosen so that sampling starts at roughly the throughput where request capture starts to truncate messages.
 """
 ROW_COST_MAX: Final = 32
 KEYS_PER_ROW_MAX: Final = 32
@@ -56,8 +56,8 @@ class Seen:
         self.at_ms = row.at_ms
         self.connection = connection_id(row.connection)
         self.weight = 1
-        """The number of captured entries that this sample represents. This includes the sample itself and any entries of the same kind and
-        from the same client that were skipped just before it.
+        """The number of captured entries that this sample represents: the sample itself, plus the entries skipped just before it. A skipped
+        entry counts only if it has the same kind and client as the sample.
         """
         self.original: Seen | None = None
         """An earlier sample with an identical request and response. Its decoded messages are reused."""
@@ -105,7 +105,8 @@ class Sampler:
     def take(self, update: RingUpdate, now_ms: float) -> list[Seen]:
         """Return a sample of the completed client requests and connection events, in no particular order."""
         self._history.update(update._replace(finished=(), unfinished=()))
-        # Reset since_ms, so that close events are still seen for connections that were opened before the ring was cleared.
+        # Reset since_ms. Otherwise, if a connection was opened before the capture buffer was cleared, its close event would be filtered
+        # out.
         update = update._replace(unfinished=(), topic_names={}, since_ms=0.0)
         queues: defaultdict[tuple[int, int], list[_Entry]] = defaultdict(list)
         for entry in update.finished:

@@ -1,7 +1,7 @@
 """Maps Java client config names to their equivalents in other client libraries.
 
 The names come from librdkafka 2.16, Confluent.Kafka, kafka-python 3.0, aiokafka 0.14, franz-go 1.22, sarama 1.62, kafka-go 0.4, KafkaJS 2.2
-and Spring Boot. If a library has no such config, the table lists the feature that serves the same purpose, or omits the library.
+and Spring Boot. If a library does not have a particular config, the entry either names an equivalent feature or omits that library.
 """
 
 from __future__ import annotations

@@ -87,7 +87,9 @@ class ClusterMirror:
         return max(0.0, self.now_ms - self._disturbed_ms)
 
     def stable_ms(self, group_id: str) -> float:
-        """Return the time since a classic group was last seen rebalancing. Its members cannot consume during a rebalance."""
+        """Return the time since a classic group was last seen rebalancing. A rebalance stops consumption, so this is how long the members
+        have been able to consume.
+        """
         return self.now_ms - self._rebalanced_ms.get(group_id, -math.inf)
 
     def clients(self) -> set[Client]:
@@ -97,13 +99,14 @@ class ClusterMirror:
     def client_of(self, member: lv.GroupMemberLevel) -> Client:
         """Return the client that a group member belongs to.
 
-        Use the member's captured join request if possible, because after a failover the new coordinator knows only the client id.
+        Identify the client from the member's captured join request if possible. The coordinator's information can be incomplete: after a
+        failover, the new coordinator knows only the client id.
         """
         joined = self.members.get(member.member_id)
         return Client(member.application, member.client_id) if joined is None else joined.client
 
     def client_in(self, group_id: str, client_id: str) -> Client:
-        """Return the most recent client with the given client id in a group."""
+        """Return the group's most recent client that has the given client id."""
         return self._group_clients.get((group_id, client_id)) or Client(fallback_name(client_id), client_id)
 
     def library(self, client: Client) -> str:
@@ -132,7 +135,9 @@ class ClusterMirror:
         return group_id in self.groups and self.groups[group_id].streams is not None
 
     def group_of(self, client: Client, topic: str, partition: int) -> str:
-        """Return the consumer group that assigned a partition to a client. Return an empty string if no group or several groups match."""
+        """Return the consumer group in which a partition is assigned to the given client. Return an empty string unless exactly one group
+        matches.
+        """
         found = {
             name
             for name, group in self.groups.items()
@@ -192,7 +197,7 @@ class ClusterMirror:
         if seen.row.api_key == CLOSED:
             self.connections.pop(seen.connection, None)
             self._closed[seen.connection] = None
-        # Do not add a closed connection again. A delayed request may finish after its connection has closed.
+        # A delayed request may finish after its connection has closed. Do not add the connection back in that case.
         elif seen.connection not in self._closed and self.connections.get(seen.connection) != connection:
             self.connections[seen.connection] = connection
         self.libraries.learn(seen)

@@ -1,4 +1,4 @@
-"""Stores dormant attempts, which are successful produce attempts that the ledger no longer searches for retries.
+"""Stores dormant attempts. A dormant attempt is a successful produce attempt that the ledger now skips when it searches for retries.
 
 Skipping these attempts prevents the search from slowing down as old connections accumulate. The attempts cannot be deleted yet, because a
 late report from a paused or isolated broker may reveal that one of them was a retry.
@@ -19,7 +19,9 @@ CONNECTION_BYTES: Final = 400
 
 
 class _Latest(NamedTuple):
-    """The latest timestamps in a set of produce attempts. The maximum is computed separately for each field."""
+    """Summarizes a set of produce attempts. Each field holds the latest value of one kind of timestamp, so the fields may come from
+    different attempts.
+    """
 
     order_ms: float = -math.inf
     timestamp: float = -math.inf
@@ -39,8 +41,8 @@ class _Latest(NamedTuple):
 class _Connection(NamedTuple):
     batches: Sequence[Sent]
     latest: _Latest
-    """The latest timestamps across this connection and all connections added before it. A search that starts at the newest connection uses
-    these timestamps to stop early.
+    """The latest timestamps seen on this connection or on any connection added before it. Searches go from the newest connection to the
+    oldest, and use these timestamps to stop early.
     """
 
     @property
@@ -49,8 +51,8 @@ class _Connection(NamedTuple):
 
 
 class DormantAttempts:
-    """Holds the produce attempts that are excluded from retry detection. They are grouped by connection, in the order in which the
-    connections were added.
+    """Holds the produce attempts that are excluded from retry detection, grouped by connection. The connections are kept in insertion
+    order.
     """
 
     __slots__ = ("_connections", "size_bytes")
@@ -68,7 +70,7 @@ class DormantAttempts:
         return self._latest().quiet_end_ms
 
     def add(self, connection: ConnectionId, batches: Sequence[Sent]) -> None:
-        """Store all of a connection's produce attempts as dormant, which excludes them from retry detection."""
+        """Store all of a connection's produce attempts as *dormant* attempts. Retry detection ignores dormant attempts."""
         latest = self._latest()
         for sent in batches:
             latest = latest.including(sent)
@@ -84,10 +86,11 @@ class DormantAttempts:
         return entry.batches
 
     def take_related(self, new: Sequence[Sent]) -> list[Sent]:
-        """Remove and return the stored produce attempts of every connection that may have sent one of the records in ``new``.
+        """Find the connections that may have sent any of the records in ``new``. Remove and return their stored produce attempts.
 
-        A stored attempt that was made after the attempts in ``new`` could always be a retry. An older attempt is relevant only if its
-        record timestamps overlap with a new attempt's, and at least one of the two attempts is unacknowledged.
+        A stored attempt is always relevant if it was made after an attempt in ``new``, because it could be a retry. An older stored attempt
+        is relevant only if two conditions hold: its record timestamps overlap with those in a new attempt, and at least one of the two
+        attempts is unacknowledged.
         """
         if not (new and self._connections):
             return []

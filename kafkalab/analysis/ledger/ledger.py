@@ -1,6 +1,6 @@
 """The ledger, which tracks what happened to the records in a cluster.
 
-It processes reports from the brokers, and uses the timestamps of those reports as its only clock.
+The ledger processes reports from the brokers. It has no clock, and takes the current time from the reports' timestamps.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ STREAM_SPANS_MAX: Final = 16_384
 ATTEMPTS_BYTES_MAX: Final = 60_000_000
 """The memory limit for stored produce attempts. It is large enough for a full librdkafka queue of 100,000 records, plus their retries."""
 RETRY_WITHIN_MS: Final = 600_000.0
-"""The maximum expected time between a send and its retry. The value is twice librdkafka's ``message.timeout.ms``, which is the longest
-default among clients.
+"""The maximum expected time between a send and its retry. The value is twice the default ``message.timeout.ms`` in librdkafka, the client
+with the longest default timeout.
 """
 CLIENT_IDS_MAX: Final = 1_000
 OTHER_CLIENTS: Final = "(other clients)"
@@ -76,7 +76,9 @@ class _Topic:
 
 
 class Ledger:
-    """Collects broker reports, which may arrive in any order across brokers. :meth:`settle` evaluates the reports received so far."""
+    """Collects reports from the brokers. Reports from different brokers may arrive in any order. :meth:`settle` evaluates the reports
+    received so far.
+    """
 
     def __init__(self) -> None:
         self._topics: dict[int, _Topic] = {}
@@ -121,7 +123,8 @@ class Ledger:
     def settle(self, wall_ms: float) -> tuple[list[RecordsLost], LedgerLevels]:
         """Evaluate the broker reports received so far.
 
-        Return the ledger gauges that changed, and events for any newly lost records. The events are timestamped with ``wall_ms``.
+        Return the ledger gauges that changed, along with events that report any newly lost records. The events use ``wall_ms`` as their
+        timestamp.
         """
         self._match_retries()
         self._update_groups()
@@ -168,8 +171,8 @@ class Ledger:
         if topic is None:
             if place.topic_id in self._deleted:
                 return None
-            # Assume that an unknown topic id belongs to the current topic with this name. An isolated broker may still report on a deleted
-            # topic that had the same name, but the check above drops those reports once the deletion is known.
+            # The topic id is new, so assume that it identifies the current topic with this name. An isolated broker could still report the
+            # id of a deleted topic with the same name. The check above drops such reports once the ledger knows about the deletion.
             topic = self._topics[place.topic_id] = _Topic(place.topic)
             self._ids[place.topic] = place.topic_id
         partition = topic.partitions.get(place.partition)

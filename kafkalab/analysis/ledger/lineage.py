@@ -1,7 +1,8 @@
 """Tracks which records still exist in the current partition leader's log.
 
-Offsets are reused after a truncation, but never within a leader epoch, so an (epoch, offset) pair identifies a record permanently. A
-leader's log contains the record if the epoch's end offset in that log is greater than the record's offset (KIP-101).
+An (epoch, offset) pair permanently identifies a record. Offsets are reused after a truncation, but never within the same leader epoch. To
+check whether a leader has a record, look up where the record's epoch ends in the leader's log. The record is present if its offset is below
+that end offset (KIP-101).
 """
 
 from __future__ import annotations
@@ -18,8 +19,8 @@ _FIRST_LEADER: Final = LedgerStep(leader_epoch=0)
 
 
 class Lineage:
-    """The leader epoch history of one partition. The log is assumed to be empty at first, because brokers do not report this initial
-    state.
+    """The leader epoch history of one partition. Brokers do not report a log's initial state, so the history assumes that the log started
+    out empty.
     """
 
     def __init__(self) -> None:
@@ -40,15 +41,17 @@ class Lineage:
         self._divergence_offsets: tuple[tuple[int, int], ...] = ()
 
     def kept_end(self, leader_epoch: int) -> int:
-        """Return the end offset of the records that survive from this epoch. Any records that the epoch wrote at or after this offset count
-        as lost.
+        """Return the end offset of this epoch's surviving records. Records that were written in this epoch at or after that offset count as
+        lost.
         """
         if leader_epoch > self.leader.leader_epoch:
             return OPEN_END
         return max(self._bounds.get(leader_epoch, (0, 0))[1], self._deleted.get(leader_epoch, 0))
 
     def has(self, leader_epoch: int, offset: int) -> bool:
-        """Whether a record is still in the log or was deleted intentionally, as opposed to lost."""
+        """Whether a record is accounted for: it is either still in the log or was deleted intentionally. Returns False for a lost
+        record.
+        """
         return offset < self.kept_end(leader_epoch)
 
     def successor(self, leader_epoch: int) -> LedgerStep:
@@ -66,8 +69,8 @@ class Lineage:
         if log.leader_epoch <= self.leader.leader_epoch:
             return False
         entries = [(epoch, start) for epoch, start in log.epochs if epoch < log.leader_epoch]
-        # Use the epoch's recorded start offset if there is one. The log end offset may already have advanced, because the first report to
-        # arrive can be about a record deletion later in the epoch.
+        # Prefer the epoch's recorded start offset to the log end offset. The first report for an epoch may be sent well after the epoch
+        # started, for example when records are deleted. By then, the log may have grown.
         entries.append((log.leader_epoch, dict(log.epochs).get(log.leader_epoch, log.end_offset)))
         ends = [start for _, start in entries[1:]] + [OPEN_END]
         bounds = {epoch: (start, end) for (epoch, start), end in zip(entries, ends, strict=True)}

@@ -22,7 +22,7 @@ MARKERS_MAX: Final = 16_384
 
 
 class Markers:
-    """The offsets of a partition's newest transaction markers, which do not count as records."""
+    """Stores the offsets of a partition's most recent transaction markers, so that the markers are not counted as records."""
 
     def __init__(self) -> None:
         self._offsets = array("q")
@@ -60,19 +60,22 @@ class GroupProgress:
         self.is_reading = False
         """Whether the group has a committed offset or has fetched records.
 
-        An offset lookup alone is not enough, because tools also look up the offsets of nonexistent groups.
+        Looking up the group's offsets does not count as reading, because tools do that even for groups that do not exist.
         """
         self._is_shared = False
         """Whether this is a share group. For a share group, records count as skipped only if they were deleted.
 
-        Other gaps in the delivered offsets are normal, because the leader omits aborted records and members acquire records out of order.
+        Gaps that were not caused by deletion are normal for a share group. The leader does not deliver aborted records, and members acquire
+        records out of order.
         """
         self._place = place
         self._lineage = lineage
         self._markers = markers
         self._given: Sequence[tuple[int, int]] = ()
         self._delivered_then_lost: tuple[tuple[int, int, int], ...] = ()
-        """Ranges that were delivered and later lost, as (leader epoch, start, end). An unclean election can restore these records."""
+        """Offset ranges that were delivered and later lost, as (leader epoch, start, end). They are remembered because an unclean election
+        can restore the records.
+        """
         self._first_offset = -1
         self._position = -1
         self._jumps: dict[int, tuple[LedgerCause, LedgerStep, LedgerStep]] = {}
@@ -86,25 +89,26 @@ class GroupProgress:
     def fetched(self) -> range:
         """The contiguous range of delivered offsets that ends with the latest fetch.
 
-        The range is empty if it is unknown, or while the group is rereading records below its committed offset.
+        An empty range is returned if the actual range is unknown, or if the group is rereading records below its committed offset.
         """
         if self._is_shared or self._position < self._rewound_from:
             return range(0)
         return next((range(low, self._position) for low, high in self._given if low < self._position <= high), range(0))
 
     def committed(self, fact: GroupOffset, *, has_fetched_offset: bool) -> None:
-        """Record the group's committed offset. Transactional commits are only seen when a consumer fetches the offset.
+        """Record the group's committed offset. An offset that was committed in a transaction is not observed until a consumer looks it up.
 
         :param has_fetched_offset: whether the client has sent an OffsetFetch request for this group since the cluster started.
         """
         if not has_fetched_offset and self.last_given is None and self._first_offset < self._lineage.unobserved_end:
-            # This consumer was already running before the restart, so an offset that another client looked up is not its start position.
+            # This consumer was already running before the cluster restarted. Any recorded start position came from another client's offset
+            # lookup, so discard it.
             self._first_offset = self._position = -1
         if fact.offset < 0 or (self.last_commit is not None and self.last_commit.offset == fact.offset):
             return
         self.last_commit, self.is_reading = fact, True
         self._rewound_from = -1
-        # A consumer that kept running through a cluster restart may have fetched beyond this offset before the restart.
+        # The consumer may already have fetched beyond this offset, if the cluster was restarted while the consumer kept running.
         may_have_prefetched = fact.is_commit and fact.offset < self._lineage.unobserved_end
         if self._first_offset < 0 and not may_have_prefetched:
             self._first_offset = self._position = fact.offset
@@ -146,7 +150,7 @@ class GroupProgress:
         self._delivered_then_lost = tuple(lost[-RANGES_MAX:])
 
     def reset_ranges(self, log_end: int) -> None:
-        """Reset the delivered offset ranges when they can no longer be determined. The record counts are kept."""
+        """Discard the delivered offset ranges, but keep the record counts. Called when the ranges can no longer be determined."""
         self._skipped_earlier += sum(entry.records for entry in self._gaps(self._frontier(log_end)))
         self._given, self._delivered_then_lost, self._jumps = (), (), {}
         self._first_offset = self._position = -1
@@ -190,8 +194,8 @@ class GroupProgress:
 
     def _explain_jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
         commit, lineage = self.last_commit, self._lineage
-        # If the records at the group's previous position were deleted, the deletion also explains a jump past the log start offset. After
-        # OFFSET_OUT_OF_RANGE, a consumer may reset to the end of the log.
+        # If the records at the group's previous position were deleted, attribute the jump to that deletion, even if the new position is
+        # past the log start offset. The consumer may have reset to the end of the log after receiving OFFSET_OUT_OF_RANGE.
         if offset <= lineage.start_offset or (self._position < lineage.start_offset and (commit is None or commit.offset < offset)):
             deletion = LedgerStep(lineage.deleted_ms, lineage.leader.node_id, lineage.leader.leader_epoch, lineage.start_offset)
             return "deleted", deletion, self._last_step

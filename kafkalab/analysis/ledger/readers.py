@@ -1,10 +1,10 @@
 """Infers which consumer group a Fetch request belongs to.
 
-A Fetch request has no group id, and goes to the partition leader rather than to the coordinator. Its connection is attributed to a group if
-the same client (same application, instance and client id) meets one of these conditions:
+A Fetch request does not identify its group: it has no group id, and it goes to the partition leader rather than to the coordinator. The
+fetch connection is attributed to a group if the client (identified by application, instance and client id) meets one of these conditions:
 
 * It has just requested the group's committed offset, as every consumer does before it reads.
-* It was already consuming as part of the group, and had reached this fetch offset when it reconnected or the leader changed.
+* It was already consuming as part of the group, and is resuming from the same offset after a reconnect or a leader change.
 * It commits the offsets that were delivered on this connection.
 
 Unmatched fetches are kept, because the coordinator's report may arrive later.
@@ -29,15 +29,17 @@ CONNECTIONS_MAX: Final = 256
 WAITING_MAX: Final = 64
 """The maximum number of groups, offset lookups and connections tracked per partition. The oldest entries are evicted.
 
-This also limits the number of fetched offset ranges that are buffered for a connection whose group is not yet known.
+``WAITING_MAX`` also limits how many fetched offset ranges are buffered for a connection until its group is known.
 """
 HOLES_MAX: Final = 4_096
-"""The maximum number of gaps in a fetched offset range that is not yet attributed to a group.
+"""The maximum number of gaps to track in a consumer's fetched offsets while the consumer's group is still unknown.
 
 Without this limit, the list of gaps would grow forever for a consumer that does not belong to any group.
 """
 SEEK_WITHIN_MS: Final = 30_000.0
-"""How long after looking up its committed offset a consumer may seek to a different offset and still be matched to the group."""
+"""The time limit for attributing a seek to a group. If a consumer looks up a group's committed offset and then seeks to a different offset
+within this time, its fetches still count towards that group.
+"""
 
 _Client = tuple[str, str, str]
 
@@ -66,11 +68,12 @@ class PartitionReaders:
         self._entries: dict[str, tuple[LedgerEntry, ...]] = {}
         """The ledger entries, keyed by group. Groups without entries are omitted."""
         self._settled_start = self._settled_end = 0
-        """The log start and end offsets as of the last update of the group counts."""
+        """The log start and end offsets at the time when the per-group counts were last updated."""
         self._offset_lookups: dict[tuple[_Client, str, bool], OffsetLookup] = {}
-        """Recent lookups of committed offsets, keyed by client, group, and a flag that is True for the latest lookup.
+        """Recent lookups of committed offsets, keyed by (client, group, is_latest).
 
-        The previous lookup is also kept, because the fetches that followed it may be reported late.
+        The lookup before the latest one is kept too. Fetches can be reported late, so a newly reported fetch may still belong to the
+        earlier lookup.
         """
         self._bound: dict[ConnectionId, str | None] = {}
         """Maps each connection to its consumer group, or to None if the group is ambiguous."""
@@ -148,7 +151,8 @@ class PartitionReaders:
     def _take_changed(self) -> dict[str, None]:
         """Return the groups whose record counts may have changed.
 
-        Groups that have ledger entries are always included, because a transaction marker that is reported late can change those entries.
+        A transaction marker can be reported late and change a group's ledger entries. For that reason, every group that has entries is
+        included.
         """
         changed, self._changed = self._changed | dict.fromkeys(self._entries), {}
         if self._lineage.start_offset != self._settled_start:
@@ -247,8 +251,8 @@ class PartitionReaders:
             ):
                 continue
             position = min(last.end_offset, self._lineage.common_end(last.leader_epoch))
-            # Treat a second fetch of the same records as a retry only if the leader has changed. Otherwise, the fetch is more likely to
-            # come from another client.
+            # If the same records are fetched twice, treat the second fetch as a retry only if the leader has changed. With the same leader,
+            # it is more likely that another client sent the second fetch.
             may_repeat = last.leader_epoch != given.leader_epoch and last.last_start_offset == given.start_offset
             if may_repeat or given.start_offset == position:
                 distances.append((position - given.start_offset, group))

@@ -22,7 +22,7 @@ class PendingRejections:
         self._batches: list[Rejection] = []
 
     def add(self, rejection: Rejection) -> int:
-        """Add a rejected batch, and return the number of its records that were not counted before."""
+        """Add a rejected batch, and return how many of its records had not already been counted as rejected."""
         repeated = sum(batch.records for batch in self._batches if _repeats(rejection, batch))
         others = [batch for batch in self._batches if not _repeats(rejection, batch)]
         self._batches = [*others[-PENDING_MAX:], rejection._replace(records=max(rejection.records, repeated))]
@@ -33,6 +33,8 @@ class PendingRejections:
 
 
 def _repeats(later: Rejection, earlier: Rejection) -> bool:
-    """Whether a batch repeats records from an earlier batch. Some clients regroup records when they retry, and others reset timestamps."""
+    """Whether a batch repeats records from an earlier batch. A retried batch is not always identical to the original: some clients regroup
+    the records, and others reset the timestamps.
+    """
     overlaps = later.first_timestamp <= earlier.last_timestamp and earlier.first_timestamp <= later.last_timestamp
     return later.checksum == earlier.checksum or (overlaps and later.records != earlier.records)

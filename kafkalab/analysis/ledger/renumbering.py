@@ -1,8 +1,8 @@
 """Recognizes an idempotent batch that its producer has resent under a new producer epoch.
 
 After OUT_OF_ORDER_SEQUENCE_NUMBER or an expired batch, a producer bumps its epoch and renumbers its unacknowledged batches (KIP-360).
-Brokers report only the headers of idempotent batches, so batches are compared by CRC. A CRC is linear, which makes it possible to cancel
-out the effect of the changed epoch and sequence number.
+Brokers report only the headers of idempotent batches, so batches are compared by CRC. The new epoch and sequence number change the CRC, but
+that change can be cancelled out because CRCs are linear.
 """
 
 from __future__ import annotations

@@ -7,11 +7,11 @@ An identical record counts as a retry only if the producer had a reason to resen
 
 - The first attempt failed, or it got no response and the record arrived again on another connection.
   The key, value and headers must match. The timestamp may differ, because some clients reset it.
-- The record was resent on another connection, and the client may not have read the successful response to the first attempt. Alternatively,
-  the retry was processed before the first attempt. In both cases, the timestamp must also match.
+- The first attempt succeeded, but the client may not have read the response, and it resent the record on another connection. Alternatively,
+  the broker processed the retry before the first attempt. In both cases, the timestamp must also match.
 
-Reports from different brokers arrive in any order, so matching is repeated after each report. It skips the attempts in
-:mod:`~kafkalab.analysis.ledger.dormant`. A batch is decoded at most once, and only if one of the cases above can apply.
+Reports from different brokers can arrive in any order, so the search for retries runs again after each report. The search skips dormant
+attempts (see :mod:`~kafkalab.analysis.ledger.dormant`). A batch is decoded at most once, and only if one of the cases above can apply.
 """
 
 from __future__ import annotations
@@ -31,13 +31,15 @@ ACTIVE_CONNECTIONS: Final = 64
 Older connections are searched only if they were involved in a failure or a retry.
 """
 SETTLED_FINGERPRINTS_MAX: Final = 20_000
-"""Old produce attempts are evicted once the number of stored record fingerprints exceeds this limit. Attempts that are still awaiting a
-retry are kept.
+"""The maximum number of record fingerprints to store. Above this limit, old produce attempts are evicted, unless they are still awaiting a
+retry.
 """
 FAILOVER_MS: Final = 10_000.0
-"""A write within this time after a leader change may be a retry of a request that never reached the previous leader."""
+"""For this long after a leader change, any write is treated as a possible retry. The original request may never have reached the previous
+leader.
+"""
 FRESH_MS: Final = 500.0
-"""A batch must be at least this old when it arrives to be considered a retry after a request timeout."""
+"""The minimum age that a batch must have on arrival to count as a retry after a request timeout."""
 
 
 class Copy(NamedTuple):
@@ -51,7 +53,7 @@ class Copy(NamedTuple):
 
 
 class FailedRun(NamedTuple):
-    """A sequence of consecutive records that were sent together in every produce attempt, where at least one attempt failed.
+    """A run of consecutive records that had at least one failed produce attempt. The records were sent together in every attempt.
 
     Other ledger modules refer to such a run as a "case".
     """
@@ -64,8 +66,8 @@ class FailedRun(NamedTuple):
 _Record = list[tuple[Sent, int]]
 """The send history of a record, as (batch, index in the batch) pairs."""
 _Waiting = dict[Hashable, dict[ConnectionId, list[_Record]]]
-"""Queues of records that may still be retried. Nearly every queue holds a single record, so lists are used. Deques would take ten times as
-much memory.
+"""Queues of records that may still be retried. The queues are lists because nearly all of them hold a single record. At that size, a deque
+takes ten times as much memory as a list.
 """
 
 
@@ -82,7 +84,9 @@ class Retries:
         self.cases: tuple[FailedRun, ...] = ()
         """The :class:`FailedRun` entries found by the last call to :meth:`match`. They may change as more produce attempts arrive."""
         self.is_incomplete = False
-        """Whether retries may have been missed, because a batch could not be compared or was evicted too early."""
+        """Whether some retries may have gone undetected. This happens if a batch could not be compared with other batches, or was evicted
+        too early.
+        """
         self.has_broken = False
         """Whether a non-idempotent producer's connection was lost while requests or responses may have been in flight."""
 
@@ -117,7 +121,9 @@ class Retries:
         self._active_bytes = sum(sent.size_bytes for sent in self._sent.values())
 
     def expire(self, before_ms: float) -> None:
-        """Drop the dormant produce attempts (those excluded from retry detection) that are too old to be retried."""
+        """Drop the dormant produce attempts that are too old to be retried. An attempt is dormant if it is excluded from retry
+        detection.
+        """
         self._dormant.expire(before_ms)
 
     def close_settled(self) -> list[FailedRun]:
@@ -180,7 +186,7 @@ class Retries:
         return sorted(self._sent.values(), key=_sort_key)
 
     def _link(self, ordered: Sequence[Sent], allowance: DecodingAllowance) -> Sequence[_Record]:
-        """Return the records that were sent more than once or whose send attempt failed."""
+        """Return the records that were sent more than once, along with the records that failed to send."""
         everywhere, troubled = (
             _Timestamps(ordered),
             _Timestamps([batch for batch in ordered if batch.attempt.fate is not BatchFate.ACKNOWLEDGED]),
@@ -236,7 +242,9 @@ def _restore_fingerprints(ordered: Sequence[Sent]) -> None:
 
 
 def _may_have_been_sent_to_previous_leader(sent: Sent, leader_since_ms: float) -> bool:
-    """Whether a batch that arrives after an election is old enough to have been sent to the previous leader first."""
+    """Whether a batch may have been sent to the previous leader first. This is possible if the batch arrived after an election, but is old
+    enough to have been sent before it.
+    """
     at_ms = sent.attempt.at_ms
     if sent.attempt.leader_epoch <= 0 or at_ms >= leader_since_ms + FAILOVER_MS:
         return False
@@ -244,9 +252,9 @@ def _may_have_been_sent_to_previous_leader(sent: Sent, leader_since_ms: float) -
 
 
 def _has_outlived_connection(batches: Sequence[Sent], dormant_end_ms: float) -> bool:
-    """Whether a batch may have been in flight on a connection that appeared idle when it closed.
+    """Whether a connection that seemed to be idle may have closed while a batch was still in flight.
 
-    This is possible if the batch was created before the connection closed and arrived afterwards.
+    This is possible if the batch was created before the connection closed, but did not reach the broker until after it closed.
     """
     plain = [sent for sent in batches if not sent.is_idempotent]
     ends = sorted(end for end in {dormant_end_ms, *(sent.attempt.quiet_end_ms for sent in plain)} if end >= 0)
@@ -271,7 +279,7 @@ class _Timestamps:
 
 
 def _pop_match(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
-    """Remove and return the oldest previously sent record for which this batch could be a retry."""
+    """Find the earlier records that this batch could be resending. Remove the oldest one and return it."""
     by_connection = waiting.get(key)
     for connection, queue in by_connection.items() if by_connection else ():
         last = queue[0][-1][0].attempt
@@ -294,9 +302,9 @@ def _pop_match(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
 
 
 def _is_overtaken(sent: Sent, success: Attempt) -> bool:
-    """Whether a batch could be an original attempt whose retry has already succeeded.
+    """Whether this batch may be the first attempt of a write, even though it was processed after the successful retry.
 
-    This happens when a paused or former leader processes the original request late.
+    A retry can overtake the original request if that request is processed late, by a leader that was paused or has since been replaced.
     """
     return sent.has_failed or (sent.attempt.fate is BatchFate.UNCONFIRMED and sent.attempt.leader_epoch < success.leader_epoch)
 
@@ -330,10 +338,10 @@ def _failed_runs(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterato
 
 
 def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent], is_shuffled: bool) -> Attempt | None:
-    """Return the last batch that was appended out of order, ahead of a retried record, or None if there is none.
+    """Return the last batch that overtook a retried record on its way into the log, or None if no batch did.
 
-    Such a batch was created after the record, but was appended between the record's first attempt and its retry. Only the connections that
-    carried the record are considered, because other connections may belong to another producer with the same client id.
+    A batch is out of order if it was created after the record, but was appended between the record's first attempt and its retry. Only the
+    connections that carried the record are considered, because other connections may belong to another producer with the same client id.
 
     :param is_shuffled: whether a connection closed with requests in flight. If so, the original requests may never have reached the broker,
         and the retries may have arrived in any order.

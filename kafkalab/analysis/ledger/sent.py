@@ -13,13 +13,13 @@ from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Connect
 
 DECODED_BURST_MAX: Final = 200_000
 DECODED_PER_MS: Final = 20
-"""The maximum number of records to decode per millisecond. At this rate, retry detection uses about 10% of a CPU core if batches fail
+"""The maximum number of records to decode per millisecond. This limits retry detection to about 10% of a CPU core, even if batches fail
 continuously.
 """
 ATTEMPT_BYTES: Final = 600
 FINGERPRINT_BYTES: Final = 280
-"""Estimated memory use. ``ATTEMPT_BYTES`` covers one produce attempt, excluding its batch. ``FINGERPRINT_BYTES`` covers one decoded record,
-including its share of a ``FailedRun``.
+"""Memory estimates. ``ATTEMPT_BYTES`` is the size of one produce attempt, excluding its batch. ``FINGERPRINT_BYTES`` is the size of one
+decoded record, including the per-record overhead of a ``FailedRun``.
 """
 
 RecordFingerprint = tuple[Hashable, int]
@@ -40,7 +40,7 @@ class DecodingAllowance:
             self._at_ms = now_ms
 
     def take(self, records: int) -> bool:
-        """Try to reserve decoding budget for ``records`` records, and return whether enough was available."""
+        """Try to reserve enough of the decoding budget to decode ``records`` records. Return whether the reservation succeeded."""
         if records > self._left:
             return False
         self._left -= records

@@ -98,13 +98,15 @@ class Spans:
             yield joined
 
     def is_approximate_at(self, offset: int) -> bool:
-        """Whether the exact number of offsets below ``offset`` is unknown because spans have been merged."""
+        """Whether the count of offsets below ``offset`` is only an estimate. This happens when ``offset`` falls inside a merged span that
+        has gaps.
+        """
         at = bisect_right(self._ends, offset)
         return at < len(self) and self._starts[at] < offset and self._sizes[at] < self._ends[at] - self._starts[at]
 
     def shrink(self, spans_max: int) -> None:
-        """Reduce the number of offset spans by merging old spans that are adjacent. If that does not halve the number, also merge pairs of
-        non-adjacent spans.
+        """Reduce the number of offset spans. First merge old spans that are contiguous. If more than half of the spans remain, also merge
+        pairs of spans that have a gap between them.
         """
         old = len(self) - spans_max // 2
         merged: list[list[int]] = []

@@ -24,14 +24,12 @@ _Acknowledged = tuple[int, Writer, int, int]
 
 
 class LedgerCount(int):
-    """A record count that also provides the offsets of the records. It is displayed as ``5``, or as ``at least 5`` if it is a lower
-    bound.
-    """
+    """A record count that also stores the records' offsets. An exact count is displayed as ``5``, and a lower bound as ``at least 5``."""
 
     is_lower_bound: bool
     """Whether the count is only a lower bound. This is the case when the brokers cannot determine the exact number."""
     entries: tuple[LedgerEntry, ...]
-    """The ledger entries, which list the offset ranges and their causes. Empty for the count of acknowledged records."""
+    """The ledger entries behind this count, with their offset ranges and causes. The count of acknowledged records has no entries."""
     ranges: Mapping[int, tuple[range, ...]]
     """The offset ranges of the counted records, keyed by partition.
 

@@ -52,7 +52,7 @@ class TopicTotals:
         self.written: Counter[tuple[Writer, str]] = Counter()
         """Record counts, keyed by (writer, counter name)."""
         self.limits: set[tuple[Writer, LedgerLimit]] = set()
-        """The reasons why a producer's record counts are only lower bounds, as (producer, reason) pairs."""
+        """A (producer, reason) pair means that the producer's record counts are only lower bounds, and explains why."""
         self._shares: dict[str, Counter[GroupShare]] = {}
         """For each group, maps a ``GroupShare`` value to the number of partitions that have that value."""
         self._fetched: dict[str, dict[int, tuple[int, int, int]]] = {}

@@ -1,6 +1,6 @@
 """Determines how failed produce attempts affect the ledger's record counts.
 
-The outcome depends on which copies of the records are in the leader's log.
+A retried record may have been written several times. How it is counted depends on which of those writes are in the leader's log.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class CaseVerdict(NamedTuple):
     response.
     """
     excused: list[tuple[int, int]]
-    """Copies of the records that are missing from the log but do not count as lost."""
+    """The log positions of record copies that are no longer in the log but do not count as lost."""
 
 
 def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:
@@ -78,7 +78,8 @@ def _sending_order(copy: Copy) -> tuple[int, float, int]:
 def _was_repeated(success: Attempt, case: FailedRun) -> bool:
     """Whether the producer resent the records on a newer connection or to a later leader.
 
-    A later failure on an older connection does not count as a resend. It means that the original request was processed after its retry.
+    An attempt on an older connection is not a resend, even if it failed after the successful attempt. It is the original request, which the
+    broker processed after the retry.
     """
     return any(copy.attempt.connection[2] > success.order_ms or copy.attempt.leader_epoch > success.leader_epoch for copy in case.copies)
 

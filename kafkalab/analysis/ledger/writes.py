@@ -20,9 +20,9 @@ CLOCK_TOLERANCE_MS: Final = 1.0
 """The tolerance for comparing the timestamps in broker reports, which have millisecond resolution."""
 STREAMS_MAX: Final = 256
 CASES_MAX: Final = 1_000
-"""The maximum number of ``FailedRun`` entries (records with a failed produce attempt) kept per partition.
+"""The maximum number of ``FailedRun`` entries to keep per partition. Each entry describes records for which a produce attempt failed.
 
-An evicted entry remains in the record counts, based on its last known outcome.
+The records of an evicted entry are still counted, according to the entry's last known outcome.
 """
 
 _Ranges = dict[tuple[Writer, int], list[tuple[int, int]]]
@@ -95,8 +95,8 @@ class PartitionWrites:
         writer = Writer.of(rejection)
         if not rejection.is_retriable:
             self._tally[writer, "rejected"] += rejection.records
-        # Skip the rejection if the producer has written successfully since then. A new leader may report the successful retry before the
-        # old leader reports the rejection.
+        # Ignore this rejection if the producer has already made a later, successful write. Reports can arrive out of order: the new leader
+        # may report the successful retry before the old leader reports the rejection.
         elif not any(
             stream.writer == writer and stream.last_ms > rejection.at_ms + CLOCK_TOLERANCE_MS for stream in self._streams.values()
         ):

@@ -27,7 +27,9 @@ class BlockKind(bytes, Enum):
     LAYOUTS = b"L"
     ABOUT = b"A"
     STATE = b"S"
-    """A snapshot of the cluster state after applying all earlier frames. It is read only if those frames have been evicted."""
+    """A snapshot of the cluster state that results from all earlier frames. The snapshot is read only if those frames are no longer in the
+    recording.
+    """
     FRAMES = b"F"
     REQUESTS = b"R"
     END = b"E"

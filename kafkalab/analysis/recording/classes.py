@@ -16,7 +16,7 @@ Layouts = Mapping[str, Sequence[str]]
 """The ordered field names of each class."""
 
 EVENTS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in WORDINGS}
-"""The event classes, keyed by name. ``WORDINGS`` has an entry for every event class."""
+"""The event classes, keyed by name. They are taken from ``WORDINGS``, which has an entry for every event class."""
 KEYS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in KEY_SPECS}
 LEVELS_BY_KEY: Final[Mapping[str, Any]] = {kind.__name__: spec.value_type for kind, spec in KEY_SPECS.items()}
 
@@ -57,7 +57,7 @@ def current_layouts() -> Layouts:
 
 
 def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
-    """Reorder the named tuple fields in data written by another KafkaLab version to match the current version.
+    """Adapt data that was written by another KafkaLab version, by reordering its named tuple fields to match the current version.
 
     Unknown fields are dropped, and missing fields get their defaults. Malformed data is returned unchanged, and is rejected later by type
     validation.
@@ -82,8 +82,8 @@ def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
                 for key, value in stored.items()
             }
         case inspect.UnionType(), _:
-            # It is safe to try each union member in turn. At most one member is stored as a list and at most one as a map, so only one can
-            # match the stored value.
+            # It is safe to try each type in the union in turn, because only one can match the stored value. A union has at most one type
+            # that is stored as a list, and at most one that is stored as a map.
             for member in described.types:
                 stored = rearranged(stored, member, layouts)
     return stored

@@ -1,4 +1,4 @@
-"""Strips user data from a recording: the keys, values and headers of records, and the data in user znodes.
+"""Strips user data from a recording. This covers record keys, values and headers, as well as the data in user znodes.
 
 Batch headers are kept, because they contain counts, sizes and sequence numbers. The ZooKeeper modules are imported on demand, so KRaft mode
 does not load them.
@@ -30,15 +30,15 @@ from kafkalab.engine.telemetry.zookeeper import ZnodeKey, ZnodeLevel
 LEFT_OUT: Final = "…"
 _QUOTING: Final = tuple(kind.__name__.encode() for kind in (FindingsKey, HeldKey, HeldEnded, RuleHit, ZnodeKey))
 _MAGIC: Final = 2
-"""The magic byte for record batch format v2. In older formats, the bytes that would hold the v2 batch header can contain keys and
-values.
+"""The magic byte for record batch format v2. Older formats have a shorter header, so reading them as v2 could mistake keys and values for
+header bytes.
 """
 
 
 def may_contain_record_data(encoded_frames: bytes) -> bool:
     """Whether encoded telemetry frames may contain record contents that :func:`frame_without_contents` must remove.
 
-    Most frames contain no record data and can be stored without being decoded.
+    This check lets most frames be stored without being decoded, because they contain no record data.
     """
     return any(name in encoded_frames for name in _QUOTING)
 
@@ -117,7 +117,7 @@ def _row(origin: RowOrigin, packed: PackedRow) -> PackedRow:
 
 
 def _without_contents(row: Row, *, is_response: bool) -> KeptFrame | None:
-    """Return a message with its contents removed, or None if the message is absent or cannot contain user data."""
+    """Return the request or response with its user data removed. Return None if the message is missing or cannot contain user data."""
     if row.is_zookeeper:
         from kafkalab.engine.capture.zookeeper import without_user_data
 

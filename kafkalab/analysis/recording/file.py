@@ -134,8 +134,8 @@ def save_recording(path: Path, recording: Recording, requests: RingUpdate | None
 def check_writable(path: Path) -> None:
     """Create a recording's directory and check that a file can be created in it.
 
-    :raises RecordingError: if the directory cannot be created or written to, or if the path exists and is neither a finished recording nor
-        an empty file.
+    :raises RecordingError: if the directory cannot be created or written to. Also raised if the path already exists, unless it is a
+        finished recording or an empty file.
     """
     with wrap_write_errors(path):
         if path.exists() and not (path.is_file() and (path.stat().st_size == 0 or is_recording(path))):
@@ -172,7 +172,8 @@ def wrap_write_errors(path: Path) -> Iterator[None]:
 
 def about_block(about: About) -> Block:
     """Build the block that holds a recording's metadata. If a file has several metadata blocks, the last block wins."""
-    # Convert the title to a plain, encodable string. It may be raw command-line text, or a translatable cluster name from the UI.
+    # Convert the title to a plain string that can be encoded as UTF-8. The original may contain invalid characters from the command line,
+    # or may be a translatable string that holds a cluster name from the UI.
     title = about.title.encode(errors="replace").decode()
     return make_block(BlockKind.ABOUT, msgspec.msgpack.encode(replace(about, title=title)))
 
@@ -250,8 +251,8 @@ def _within_limits(path: Path, blocks: Iterable[Block]) -> Iterator[Block]:
 
 
 def _without_later_states(blocks: Iterable[Block]) -> Iterator[Block]:
-    """Skip the state snapshots in the middle of a recording. They are redundant with the preceding frames, so they need not be validated or
-    kept.
+    """Skip the state snapshots in the middle of a recording. The preceding frames already contain the same information, so these snapshots
+    do not need to be validated or kept.
     """
     has_history = False
     for block in blocks:
@@ -272,7 +273,7 @@ def _within_memory(path: Path, blocks: Iterable[Block]) -> Iterator[Block]:
 
 
 def _read(blocks: Iterable[Block]) -> tuple[Recording, bool]:
-    """Return the recording up to the first invalid block, and whether the file is complete."""
+    """Read the recording up to the first invalid block. Return the recording and a flag that indicates whether the file is complete."""
     recording, requests, is_complete = Recording(), [], False
     with suppress(*MALFORMED):
         for block in blocks:

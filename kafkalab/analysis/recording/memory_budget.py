@@ -14,7 +14,9 @@ BASE_BYTES: Final = 100_000_000
 BYTES_PER_FILE_BYTE: Final = 5_000
 BLOCK_MEMORY_BYTES_MAX: Final = 500_000_000
 _REFERENCE_BYTES: Final = 16
-"""The memory used by references to a decoded value. There are two: one from the raw decoded data, and one from the object built from it."""
+"""The memory used by the two references to each decoded value. One reference is in the raw decoded data, and the other is in the object
+that is built from that data.
+"""
 _OBJECT_BYTES: Final = 64
 _CHARACTER_BYTES: Final = 4
 
@@ -62,7 +64,7 @@ class MemoryBudget:
 def _decoded_bytes(data: memoryview, limit_bytes: int, *, has_chunks: bool = False) -> int:
     """Estimate the decoded size of one value. Counting stops once the estimate exceeds the limit.
 
-    :param has_chunks: whether binary values contain nested MessagePack data. Extension values always do.
+    :param has_chunks: whether to treat binary values as nested MessagePack data. Extension values are always treated that way.
     """
     total = at = 0
     values_left = 1

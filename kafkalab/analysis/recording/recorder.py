@@ -47,8 +47,8 @@ class Recorder:
 
     def __init__(self, hub: TelemetryHub, about: About, path: Path | None = None, now_ms: Callable[[], float] = _wall_ms) -> None:
         self._file = None if path is None else GrowingFile(path, about)
-        # When recording to a file, apply only the size limit and not the age limit, so that the start of a long run is kept for as long as
-        # possible.
+        # When recording to a file, ignore the age limit and enforce only the size limit. This preserves the start of a long run for as long
+        # as possible.
         self._recording = Recording() if path is None else Recording(minutes=math.inf)
         self._recording.about = about
         self._ring = hub.requests
@@ -84,8 +84,8 @@ class Recorder:
 
     def note_failure(self, title: str, detail: str) -> None:
         """Mark a failure at the current time. When the user opens the recording, the app jumps to this point."""
-        # Callers may pass exceptions, and command lines may contain lone surrogates. Without this conversion, the event could not be
-        # encoded and would be dropped.
+        # Convert both arguments to valid Unicode strings. A caller may pass an exception, or a command line that contains lone surrogates.
+        # Either would make the event impossible to encode, so it would be dropped.
         title, detail = (str(text).encode(errors="replace").decode() for text in (title, detail))
         with self._guarded():
             self._poll(FailureNoted(at_ms=self._now_ms(), node_id=-1, title=title, detail=detail))

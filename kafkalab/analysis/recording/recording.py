@@ -32,8 +32,8 @@ open.
 BLOCK_BYTES: Final = 256_000
 STATES_PER_TIME: Final = 30
 STATES_PER_SIZE: Final = 16
-"""The minimum number of state snapshots in a full recording. Data is evicted one snapshot interval at a time, so with N snapshots, each
-eviction drops about 1/N of the recording.
+"""The minimum number of state snapshots in a recording that has reached its size limit. Each eviction drops the data between the two oldest
+snapshots, which is about 1/N of a recording with N snapshots.
 """
 
 
@@ -188,7 +188,7 @@ class Recording:
         )
 
     def _evict(self) -> bool:
-        """Drop the blocks before the next state snapshot. Return False if there is no such snapshot."""
+        """Drop the oldest blocks, so that the recording starts at the next state snapshot. Return False if there is no later snapshot."""
         until = next((at for at, block in enumerate(self._blocks) if at and block.kind == BlockKind.STATE), 0)
         for block in self._blocks[:until]:
             self._count(block, -1)

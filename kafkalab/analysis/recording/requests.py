@@ -23,7 +23,7 @@ from kafkalab.engine.telemetry.rules import AppliedRule
 REQUESTS_BYTES: Final = 64_000_000
 """The maximum total size of the requests in a recording file, whether it is saved all at once or written incrementally.
 
-Requests have their own limit so that they never cause events to be evicted.
+Captured requests have a separate limit, so that events are never evicted to make room for requests.
 """
 FRAME_BYTES_MAX: Final = 256 << 20
 """The maximum size of a recorded request or response. This includes any bytes that were not captured, because the message is padded to its
@@ -45,8 +45,8 @@ class StoredRequests(NamedTuple):
 def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entry], list[Entry]]:
     """Select the chunks of captured requests that fit a byte budget. Return (selected, omitted).
 
-    The capture buffer has one queue per client and request kind. The smallest queues are served first, so a busy client loses its own
-    oldest requests without crowding out other clients.
+    The capture buffer has one queue per client and request kind. The budget is allocated to the smallest queues first. As a result, a busy
+    client loses its own oldest requests instead of crowding out other clients.
     """
     sizes: Counter[int] = Counter()
     for _, queue, chunk in entries:
@@ -58,7 +58,8 @@ def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entr
     taken: list[Entry] = []
     left: list[Entry] = []
     for entry in reversed(entries):
-        # Allow the last chunk to exceed the queue's share of the budget. Otherwise, large chunks would never be written.
+        # Take a chunk as long as its queue has any budget left, even if the chunk does not fit. Otherwise, large chunks would never be
+        # written.
         (taken if shares[entry[1]] > 0 else left).append(entry)
         shares[entry[1]] -= size_of(entry[2:])
     return taken[::-1], left[::-1]
@@ -150,7 +151,7 @@ def _is_known(api_key: int, version: int, *, is_answered: bool, is_zookeeper: bo
         return api_key in zookeeper_names()[0]
     if (spec := API_SPECS.get(api_key)) is None:
         return api_key in (OPENED, CLOSED) and not is_answered
-    # ApiVersions is the only API for which the broker still responds when the request version is too new.
+    # If a request's version is too new, the broker does not respond. The only exception is ApiVersions.
     return spec.oldest_version <= version and (version <= spec.max_version or api_key == ApiKey.API_VERSIONS or not is_answered)
 
 

@@ -1,4 +1,4 @@
-"""Summarizes the cluster state in one snapshot frame, which replaces the frames evicted from a recording."""
+"""Summarizes the cluster state in one snapshot frame. When old frames are dropped from a recording, the snapshot takes their place."""
 
 from __future__ import annotations
 
@@ -18,7 +18,9 @@ _STATE_EVENTS: Final = frozenset(
         *(ContactMade, ContactLost, StarvationBegan, StarvationEnded, EnsembleLeaderElected),
     }
 )
-"""Events that carry state not tracked by any gauge, such as a node being down. For each node, the latest event of each class is kept."""
+"""Events that report state changes that no gauge tracks, such as a node going down. For each node, the latest event of each class is
+kept.
+"""
 
 
 class FoldedState:

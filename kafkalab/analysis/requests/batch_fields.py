@@ -43,7 +43,7 @@ def varint_at(data: bytes, start: int) -> Varint:
 
 
 def record_layout(data: bytes, start: int) -> RecordLayout:
-    """Locate the varints of a record that is known to decode without errors."""
+    """Locate the varint fields in a record. The record must already be known to be well-formed."""
     length = varint_at(data, start)
     timestamp_delta = varint_at(data, length.end + 1)
     offset_delta = varint_at(data, timestamp_delta.end)

@@ -1,7 +1,7 @@
 """Counts the array elements of a message before it is decoded.
 
-Bytes that were not captured are replaced with padding before decoding. In a corrupt recording, the padding could be read as an array of
-millions of empty elements.
+The count protects against corrupt recordings. Bytes that were not captured are replaced with padding before decoding, and in a corrupt
+recording this padding could be read as an array of millions of empty elements.
 """
 
 from __future__ import annotations

@@ -40,7 +40,7 @@ class _CommonFields(TypedDict):
 
 
 class ExportedRow(_CommonFields, total=False):
-    """A captured request or connection event in JSON. Only requests have the optional fields."""
+    """The JSON representation of a captured request or connection event. The optional fields are present only for requests."""
 
     api: str
     version: int
@@ -94,7 +94,7 @@ def export_rows(rows: Sequence[Row], path: Path, *, replaces: bool = True) -> No
     """Export rows in the format given by the file extension. An existing file is replaced only after the export is complete.
 
     :raises ValueError: if the extension is not supported.
-    :raises OSError: if the file cannot be written, or exists and must not be replaced.
+    :raises OSError: if the file cannot be written, or if it already exists and overwriting is not allowed.
     """
     write = writer_for(path)
     with whole_file(path, replaces=replaces) as file:

@@ -17,7 +17,9 @@ class Fetches:
     def __init__(self, topics: Collection[str]) -> None:
         self._topics = topics
         self.positioned: set[TopicPartition] = set()
-        """The partitions in which a consumer has established its start offset, so it will receive any records produced from now on."""
+        """The partitions for which a consumer has determined its start offset. The consumer will receive any records produced to these
+        partitions from now on.
+        """
         self.delivered: defaultdict[TopicPartition, set[int]] = defaultdict(set)
 
     def take(self, row: Row) -> None:

@@ -11,7 +11,7 @@ from kafkalab.engine.capture.field_nodes import FieldNode
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 
 REBALANCE_PAUSE_MS: Final = 30_000
-"""Rebalance requests that are further apart than this are treated as separate rebalances."""
+"""Two rebalance requests that are further apart than this are assumed to belong to different rebalances."""
 _RECORD_APIS: Final = frozenset(apis_with(ApiRole.WRITE, ApiRole.READ, ApiRole.COMMIT))
 _OWNED_FIELDS: Final[dict[int, str]] = {ApiKey.CONSUMER_GROUP_HEARTBEAT: "topic_partitions", ApiKey.STREAMS_GROUP_HEARTBEAT: "active_tasks"}
 """The heartbeat field in which a member confirms its assignment. Share group members do not confirm assignments."""
@@ -21,9 +21,10 @@ REBALANCE_APIS: Final = frozenset(apis_with(ApiRole.HEARTBEAT, ApiRole.MEMBERSHI
 def record_of(row: Row, chosen: FieldNode | None = None) -> tuple[str, int, int] | None:
     """Return the (topic, partition, offset) of the record that a request refers to.
 
-    This is the first record that was produced or fetched, or the last record that was committed.
+    For a Produce or Fetch request, this is the first record. For an offset commit, it is the last record that the commit covers.
 
-    :param chosen: the selected field in the request or response. If the field belongs to a record, that record is used instead.
+    :param chosen: the selected field in the request or response. If the field is part of a record, that record's location is returned
+        instead.
     """
     for facts in partitions_of(row) if row.api_key in _RECORD_APIS else ():
         if chosen is not None and chosen.record is not None:
@@ -57,9 +58,9 @@ def follow(rows: Sequence[Row], row: Row) -> list[Row]:
 def follow_record(rows: Sequence[Row], topic: str, partition: int, offset: int) -> list[Row]:
     """Return the requests related to a record.
 
-    The result contains every attempt to produce the record's batch and every fetch that returned the record. It also contains each group's
-    commits, ending with the first commit that covers the record. Each follower's next fetch is included too, because it tells the leader
-    that the record has been replicated.
+    The result contains every attempt to produce the record's batch, and every fetch that returned the record. It also contains each group's
+    offset commits, up to the first commit that covers the record. Finally, it contains the next fetch that each follower sent after
+    receiving the record, because that fetch confirms the replication to the leader.
     """
     found: set[Row] = set()
     reports: set[Row] = set()
@@ -88,7 +89,7 @@ def follow_record(rows: Sequence[Row], topic: str, partition: int, offset: int) 
             if (holding or facts.acquired) and facts.asked_offset <= offset:
                 found.add(row)
                 checksums.update(holding)
-            # If some batch headers were not captured, the offset of the next fetch shows which records this fetch returned.
+            # If some batch headers were not captured, use the next fetch's offset to work out which records this fetch returned.
             if (holding or facts.is_cut) and facts.asked_offset <= offset:
                 undecided[connection] = row
         elif facts.asked_offset > offset and row.groups not in committed:

@@ -39,8 +39,8 @@ class RequestHistory:
     def __init__(self, *, keeps_rows: bool = True) -> None:
         self.cursor = Cursor()
         self.rows: list[Row] = []
-        """The completed requests and connection events, in arrival order. A long poll completes late, so it may be inserted before existing
-        entries.
+        """The completed requests and connection events, sorted by arrival time. New entries do not always go at the end, because a long
+        poll can complete after requests that arrived later.
         """
         self.unfinished: list[Row] = []
         self.dropped = 0
@@ -61,11 +61,12 @@ class RequestHistory:
     def kept(self, rows: Iterable[Row]) -> list[Row]:
         """Return the given completed requests, except for any that the capture buffer has evicted."""
         floor_of, names = self._floors.get, self._topic_names
-        # Clearing the capture creates a new topic name table. A row that still refers to an old table must have been captured before then.
+        # Also drop the rows from before the capture was last cleared. Clearing creates a new table of topic names, so those rows still
+        # refer to an old table.
         return [row for row in rows if (origin := row.origin).sequence > floor_of(origin.queue, 0) and origin.topic_names is names]
 
     def update(self, update: RingUpdate) -> HistoryChange:
-        """Apply an update that was read from the capture buffer, starting at :attr:`cursor`."""
+        """Apply an update from the capture buffer. The update contains the changes since :attr:`cursor`."""
         count = len(self.rows)
         if update.cursor.ring_id != self.cursor.ring_id:
             self.rows, self._topic_names, self._memberships = [], {}, {}

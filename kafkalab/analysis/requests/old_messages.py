@@ -33,7 +33,8 @@ def captured_messages(record_set: bytes) -> Iterator[tuple[OldMessage, list[Reco
 def as_batches(record_set: bytes, *, is_produced: bool) -> tuple[list[bytes], bool]:
     """Convert the readable messages to record batches. Also return whether any trailing records were not captured or could not be decoded.
 
-    Produced messages form a single batch, as they do in the log. Fetched messages form one batch per run of consecutive offsets.
+    The messages in a Produce request are converted to a single batch, which is how the log stores them. Fetched messages are converted to
+    one batch for each run of consecutive offsets.
     """
     runs: list[tuple[int, list[Record]]] = []
     end = 0

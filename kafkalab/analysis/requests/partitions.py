@@ -1,4 +1,6 @@
-"""Extracts per-partition details from captured requests and responses that carry offsets. The result is the same for all API versions."""
+"""Extracts per-partition details from captured requests and responses, for the APIs that carry offsets. The result has the same structure
+for all API versions.
+"""
 
 from __future__ import annotations
 
@@ -47,8 +49,8 @@ class KeptBatch(NamedTuple):
     def is_whole(self) -> bool:
         """Whether the batch matches its checksum. A mismatch means that the batch is truncated or corrupt."""
         start, size = self.position, self.header.size_bytes
-        # A memoryview means that the capture truncated this record set. Skip the checksum, because reading the omitted bytes would allocate
-        # memory for them.
+        # If the record set is a memoryview, only part of it was captured. Do not compute its checksum, because that would allocate memory
+        # for the bytes that were not captured.
         if size > RECORD_BYTES_MAX and isinstance(self.record_set, memoryview):
             return False
         return crc32c(memoryview(self.record_set)[start + CRC_START : start + size]) == self.header.crc
@@ -69,7 +71,7 @@ class PartitionFacts:
     batches: list[KeptBatch] = field(default_factory=list)
     """The produced or fetched batches."""
     is_cut: bool = False
-    """Whether the capture was truncated, so that the headers of the remaining batches are missing."""
+    """Whether some batch headers are missing because the captured data was truncated."""
     acquired: list[range] | None = None
     """The offsets that a share consumer acquired. The fetched batches may also contain other records."""
 

@@ -48,12 +48,14 @@ class _TcpSegment(NamedTuple):
 
 
 def write_pcapng(rows: Sequence[Row], file: IO[bytes]) -> None:
-    """Write the requests, the delivered responses, and the opening and closing of connections."""
+    """Write a pcapng file that contains the requests, the responses that were delivered, and the packets that open and close each
+    connection.
+    """
     file.write(_block(_SECTION, struct.pack("<IHHq", _BYTE_ORDER_MARK, 1, 0, -1)))
     file.write(_block(_INTERFACE, struct.pack("<HHI", _LINK_TYPE_RAW_IP, 0, 0)))
     sequences: dict[tuple[int, float, int], list[int]] = {}
     for segment in sorted((segment for row in rows for segment in _segments(row)), key=lambda segment: segment.at_ms):
-        # A distinct initial sequence number tells Wireshark that a port is being reused.
+        # Give each connection a different initial sequence number, so that Wireshark can tell connections apart when a port is reused.
         numbers = sequences.setdefault(segment.row.id[:3], [len(sequences) << 12] * 2)
         for at in range(0, max(1, len(segment.payload)), SEGMENT_BYTES_MAX):
             payload = segment.payload[at : at + SEGMENT_BYTES_MAX]

@@ -1,10 +1,10 @@
 """Filters captured requests with expressions such as ``topic:payments !Fetch latency>100 acks=0``.
 
-All terms must match. ``!`` negates a term, a comma separates alternatives, and ``*`` matches any text. As an exception, multiple API names
-are combined with OR, as are terms with the same key.
+All terms must match, with two exceptions: multiple API names are combined with OR, and so are terms that have the same key. ``!`` negates a
+term, a comma separates alternatives, and ``*`` matches any text.
 
-Terms that require decoding are evaluated last. Decoding is needed to test message fields, records, and errors other than a response's first
-error.
+Terms that require decoding a message are evaluated last. These are the terms that test message fields, records, or any error after the
+first one in a response.
 """
 
 from __future__ import annotations
@@ -156,7 +156,7 @@ def _none_of(tests: Sequence[Test]) -> Test:
 
 
 def _matcher(pattern: str) -> Callable[[str], bool]:
-    """Build a wildcard matcher. A regular expression is avoided because each ``*`` could add backtracking."""
+    """Build a wildcard matcher. It does not use a regular expression, because every ``*`` in the pattern could cause more backtracking."""
     first, *middle = pattern.split("*")
     if not middle:
         return pattern.__eq__
@@ -312,7 +312,7 @@ def _field_term(key: str, sign: str, text: str) -> _Term:
 def _cached_by_prefix(test: Test, name: str, sides: Sequence[bool]) -> Test:
     """Cache the predicate's result for a top-level field such as ``acks``.
 
-    The cache is keyed by the request's leading bytes, which rarely change between requests from the same client.
+    The cache key is the first part of the encoded request. Those bytes rarely change between requests from the same client.
     """
     last: dict[tuple[int, int, str], tuple[bytes, object]] = {}
 
@@ -337,7 +337,7 @@ def _cached_by_prefix(test: Test, name: str, sides: Sequence[bool]) -> Test:
 
 
 def _known_field(name: str) -> str:
-    """Look up a field name, stopping at the first schema that has it, since loading all schemas takes seconds."""
+    """Look up a field name in the protocol schemas. The search stops at the first match, because loading all schemas takes seconds."""
     names = set(KEYS)
     for key, spec in API_SPECS.items():
         for version in (spec.max_version, *range(spec.oldest_version, spec.min_version + 1)):

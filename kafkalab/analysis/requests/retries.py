@@ -1,4 +1,6 @@
-"""Finds the batches that a producer resent after a lost response. Without idempotence, the broker appends them twice."""
+"""Finds the batches that a producer resent after a lost response. If the producer is not idempotent, the broker appends these batches
+twice.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +11,8 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.telemetry.ring import Delivery
 
 ROWS_SEARCHED_MAX: Final = 100
-"""The number of subsequent requests to search for a retry. A retry normally follows within a few requests, and the limit avoids decoding
-every remaining request from a busy producer.
+"""The number of subsequent requests to search for a retry. A retry normally follows within a few requests. Without a limit, we would have
+to decode every later request from a busy producer.
 """
 BATCHES_MAX: Final = 1_000
 

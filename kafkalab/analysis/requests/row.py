@@ -65,7 +65,7 @@ class Duplicate(NamedTuple):
     topic: str
     partition: int
     earlier_offset: int
-    """The offset of the earlier copy; -1 if the broker recognized an idempotent retry and appended nothing."""
+    """The offset at which the same data was written earlier, or -1 if the broker recognized an idempotent retry and appended nothing."""
 
 
 class Timing(NamedTuple):
@@ -207,8 +207,8 @@ class Row:
 
     @property
     def latency_ms(self) -> float:
-        """The time from the request's arrival to its response. For a pending request, this is the wait so far. For a connection close
-        event, it is the time since the connection's last request.
+        """The time from the request's arrival to its response. For a pending request, this is the time elapsed so far. For a row that
+        records a closed connection, it is the time from the last request until the connection closed.
         """
         return self.arrived_ms - self._began_ms if self.api_key == CLOSED else self.ended_ms - self.arrived_ms
 
@@ -235,7 +235,7 @@ class Row:
 
     @property
     def is_idle(self) -> bool:
-        """Whether this is a fetch that returned no records or a heartbeat that reported no change."""
+        """Whether this request is either an empty fetch (no records returned) or a heartbeat that reported no change."""
         return self.origin.kind == IDLE_KIND
 
     @property
@@ -263,8 +263,8 @@ class Row:
     def concerned_groups(self) -> tuple[str, ...]:
         """The consumer groups that this request relates to.
 
-        A Fetch request has no group id, so its groups are inferred from the client that sent it. A group is included if the client consumes
-        one of the fetched topics in that group, or if the group's topics are not known yet.
+        A Fetch request has no group id, so use the groups that its sender belongs to. Include a group if the client reads one of the
+        fetched topics as a member of that group. Also include any group whose topics are not known yet.
         """
         if self.api_key != ApiKey.FETCH:
             return self._rare.groups
@@ -286,7 +286,9 @@ class Row:
 
     @property
     def rule(self) -> AppliedRule | None:
-        """The fault rule applied to the request. For a connection close event, the rule applied to the connection's last request."""
+        """The fault rule that was applied to the request. For a connection close event, this is the rule that was applied to the
+        connection's last request.
+        """
         return AppliedRule(*self._rare.rule) if self._rare.rule else None
 
     @property
@@ -336,8 +338,8 @@ class Row:
         return row
 
     def request_prefix(self, end: int) -> bytes:
-        """Return the raw request bytes, starting at the client id field and ending at position ``end`` in the frame. Return empty bytes if
-        that range was not fully captured.
+        """Return the raw request bytes from the client id field up to position ``end`` in the frame. The result is empty if part of that
+        range was not captured.
         """
         gaps = self._rare.request_gaps
         return b"" if gaps and gaps[0][0] < end else self._request[_CLIENT_ID_AT : end - SIZE_BYTES]
@@ -402,8 +404,8 @@ class Row:
                 body_at = codec.read_request_header(whole, SIZE_BYTES).body_at
             if (is_response or is_served) and not (frame.gaps and frame.gaps[0][0] <= body_at):
                 if frame.size > FRAME_BYTES_MAX:
-                    # A valid message cannot have more array elements than captured bytes, because at least one byte of each element is
-                    # captured.
+                    # The capture keeps at least one byte of every array element. In a valid message, the element count therefore cannot
+                    # exceed the number of captured bytes.
                     layout = layout_of(self.api_key, version, is_response=is_response)
                     check_element_count(layout, whole, body_at, min(len(frame.kept), FRAME_BYTES_MAX))
                 decoded = (codec.decode_response if is_response else codec.decode_request)(self.api_key, version, whole, body_at)

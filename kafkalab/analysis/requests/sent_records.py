@@ -13,7 +13,9 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.ledger import LedgerEntry
 
 TIMESTAMP_TOLERANCE_MS: Final = 1_000.0
-"""The tolerance for matching timestamps. The ledger and the capture record their times at different points in the request path."""
+"""The tolerance for matching timestamps. It is needed because the ledger and the request capture read the clock at different stages of
+handling a request.
+"""
 
 
 class SentRecord(NamedTuple):
@@ -52,7 +54,7 @@ def request_of(rows: Iterable[Row], mark: ProduceMark) -> list[Row]:
 
 
 def appends_of(rows: Iterable[Row], entry: LedgerEntry) -> Iterator[tuple[Row, PartitionFacts]]:
-    """Yield the Produce requests that wrote to a ledger entry's offset range, according to their responses.
+    """Yield the Produce requests whose responses show that they wrote to a ledger entry's offset range.
 
     Requests sent to other leaders are ignored, because a different leader may have assigned the same offsets to different records.
     """

@@ -1,4 +1,5 @@
-"""Builds the field tree of a batch in a segment file, including each record's varints and the index entry used to find the batch.
+"""Builds a tree of the fields in a batch, as stored in a segment file. The tree includes each record's varints. It also includes the index
+entry that is used to find the batch.
 
 The fields come from up to three buffers: the segment file, the decompressed records and the index file. The buffers are mapped into one
 contiguous address space, so a field's byte range also identifies its buffer.

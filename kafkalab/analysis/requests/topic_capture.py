@@ -64,7 +64,7 @@ class TopicCapture:
         return self._history.cursor
 
     def update(self, update: RingUpdate) -> None:
-        """Apply an update that was read from the capture buffer, starting at :attr:`cursor`."""
+        """Apply an update from the capture buffer. The update must have been read from the position given by :attr:`cursor`."""
         chunks = []
         taken: Counter[int] = Counter()
         for sequence, queue, chunk in reversed(update.finished):
@@ -78,8 +78,8 @@ class TopicCapture:
             rows[:] = self._history.kept(rows) if self.keeps_all else rows[-ROWS_KEPT:]
 
     def transfers(self, count: int, until_ms: float = inf, pause: Callable[[], None] = lambda: None) -> Transfers:
-        """Decode the last ``count`` requests of each kind (produce, fetch and commit) that arrived by ``until_ms``. ``pause`` is called
-        between requests.
+        """Decode the last ``count`` requests of each kind (produce, fetch and commit), ignoring any that arrived after ``until_ms``. Call
+        ``pause`` between requests.
         """
         waiting = [row for row in self._history.unfinished if row.role is ApiRole.WRITE and self.topic in row.topics]
         pending = tuple(write for row in waiting[:count] if row.at_ms <= until_ms for write in _writes_in(row, self.topic))

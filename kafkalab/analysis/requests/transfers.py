@@ -71,13 +71,13 @@ class Transfers(NamedTuple):
     def of_record(self, partition: int, offset: int) -> Transfers:
         """Return the history of one record.
 
-        This includes every attempt to produce the record, the first time it was delivered on each connection, and the first commit from
-        each group that covers it.
+        This includes every attempt to produce the record, and its first delivery on each connection. It also includes each group's first
+        commit past the record.
         """
         writes = [write for write in self.writes if write.partition == partition and not write.is_pending]
         reads = [read for read in self.reads if read.partition == partition and offset in read.offsets]
-        # A write with acks=0 has no known offset, so find it by comparing its checksum with the fetched batch. If the offset was reused
-        # after a truncation, use the newest write.
+        # The offset of an acks=0 write is unknown, so match the write to the fetched batch by checksum. If the offset was reused after a
+        # truncation, use the newest write.
         seen = [(write.at_ms, write.checksum) for write in writes if offset in write.offsets]
         seen = seen or [(read.at_ms, checksum) for read in reads for offsets, checksum in read.checksums if offset in offsets]
         checksum = max(seen)[1] if seen else None

@@ -1,4 +1,4 @@
-"""Builds the field tree of a request or response, with byte ranges and descriptions of codes and flags."""
+"""Builds a tree of the fields in a request or response. The tree gives each field's byte range, and explains codes and flags."""
 
 from __future__ import annotations
 
@@ -201,7 +201,8 @@ class _TreeBuilder:
         children = []
         earlier = 0
         for message, decoded in captured_messages(span.value):
-            # The broker ignores the offsets in produced messages, so number the records as they would be numbered in a record batch.
+            # The broker ignores the offsets in produced messages. For requests, number the records consecutively from 0 instead, as in a
+            # record batch.
             records = decoded if self._is_response else [record._replace(offset=at) for at, record in enumerate(decoded, earlier)]
             earlier += len(records)
             start, end = span.content + message.start, span.content + message.end

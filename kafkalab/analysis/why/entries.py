@@ -1,6 +1,6 @@
 """Traces the causes of a ledger entry, such as lost or duplicated records.
 
-See ``LedgerEntry`` for the meaning of its ``step`` and ``other`` fields for each kind of entry.
+The meaning of an entry's ``step`` and ``other`` fields depends on the kind of entry. See ``LedgerEntry`` for details.
 """
 
 from __future__ import annotations
@@ -94,8 +94,8 @@ class _EntryChainBuilder:
             span = old.at_ms, self._last_ms
             faults = [*link_faults(history, old.node_id, [new.node_id], *span), *absences(history, new.node_id, *span)]
             tracer.trace(*faults)
-            # Some of the lost records may have been written just before the fault that prevented them from being replicated. Give the write
-            # a later timestamp so that the fault is still listed first.
+            # The fault that blocked replication must be listed before the write. Some of the lost records may have been written just before
+            # that fault, so move the write's timestamp forward if necessary.
             old = old._replace(at_ms=max(old.at_ms, min((fault.at_ms for fault in faults), default=old.at_ms)))
         headline = say.trn(
             "{node} acknowledged {n} record from {client} with acks={acks}",
@@ -115,8 +115,8 @@ class _EntryChainBuilder:
         ]
         if not tracer.trace(*reversed(elections)) and new.node_id != old.node_id:
             tracer.missing(new.at_ms, say.tr("The election of {node} was not recorded.").format(node=say.node(new.node_id)))
-        # Order this step after the election. The broker may apply the election result before the controller has timestamped the election
-        # event.
+        # Make sure that this step sorts after the election. Its own timestamp can be earlier, because the broker may apply the result
+        # before the controller records the election event.
         began = new._replace(at_ms=max([new.at_ms, *(election.at_ms for election in elections)]))
         text = say.tr("{node} became the leader but was missing the records from offset {offset} onward")
         self._add(began, text.format(node=say.node(new.node_id), offset=say.number(new.offset)), offsets=range(new.offset, new.offset + 1))
@@ -188,8 +188,8 @@ class _EntryChainBuilder:
             node=self._node,
         )
         reason = "" if entry.is_idempotent else say.tr("the producer is not idempotent")
-        # Force this step to sort last. The failed response and the append are timestamped separately, so a quick retry can appear to
-        # precede the failure.
+        # Force this step to sort last. Otherwise, a quick retry could appear before the failure that caused it, because the failed response
+        # and the append are timestamped separately.
         self._add_entry_step(headline, step=self._last_step(), reason=reason, request=self._request(entry.step))
 
     def _trace_failure(self, attempt: LedgerStep) -> None:
@@ -203,8 +203,9 @@ class _EntryChainBuilder:
             is_same_client = (hit.application, hit.client_id) == (entry.application, entry.client_id)
             return fits and is_same_client and (hit.api, hit.node_id) == ("Produce", attempt.node_id)
 
-        # Widen the search window, because the ledger and the fault rule timestamp a request independently. Then adjust the rule's timestamp
-        # so that it sorts before the failure and, if the rule affects the response, after the append.
+        # The ledger and the fault rule record slightly different times for the same request, so widen the search window. Then adjust the
+        # time of the rule's event so that it sorts before the failure. If the rule affects the response, the event must also sort after the
+        # append.
         hits = history.find(RuleHit, span[0] - SAME_COMMIT_TOLERANCE_MS, failed_ms + SAME_COMMIT_TOLERANCE_MS, is_cause)
         causes: list[ev.Event] = [
             replace(hit, at_ms=span[0] if hit.applied.effect in (Effect.DROP_RESPONSE, Effect.ERROR) else min(hit.at_ms, failed_ms))
@@ -224,7 +225,8 @@ class _EntryChainBuilder:
     def _delaying_events(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:
         """Return the events that may have delayed a produce attempt.
 
-        These are the partition changes around that time, and any faults that kept followers from replicating an acks=all write.
+        The result includes changes to the partition around the time of the attempt. For an acks=all write, it also includes any faults that
+        kept the followers from replicating the write.
         """
         entry, history = self._entry, self._history
         changes = self._tracer.changes(entry.topic, entry.partition)
@@ -280,15 +282,16 @@ class _EntryChainBuilder:
         headline = say.trn(
             "{n} record was never delivered to {group}", "{n} records were never delivered to {group}", entry.records, group=entry.group
         )
-        # Force this step to sort last, because the ledger's timestamp for a deletion or reset may precede the event's timestamp.
+        # Force this step to sort last. The ledger may record a deletion or offset reset with an earlier timestamp than the corresponding
+        # event.
         self._add_entry_step(headline, step=self._last_step(), reason=text)
 
     def _truncating_election(self) -> ev.PartitionChanged | None:
         """Find the leader election that truncated records the group had already read.
 
-        Use the first unclean election after the group's last fetch, or the first clean election if there was none. The election may be more
-        recent than the ledger entry's ``step``. This happens if ``step`` is a commit and the log was later truncated below the committed
-        offset.
+        Use the first unclean election after the group's last fetch. If none of the elections since that fetch was unclean, use the first
+        clean election. The election can be later than the ledger entry's ``step``. This happens if ``step`` is a commit, and the log was
+        later truncated below the committed offset.
         """
         entry = self._entry
         elections = [
@@ -309,8 +312,8 @@ class _EntryChainBuilder:
         def moves_partition(reset: ev.OffsetsReset) -> bool:
             return reset.group_id == entry.group and any(move[:2] == (entry.topic, entry.partition) for move in reset.moves)
 
-        # If entry.step is the commit that reset the offsets, the OffsetsReset event may have a slightly later timestamp. If it is a fetch,
-        # only an earlier reset can be the cause.
+        # entry.step is either a commit or a fetch. A commit may itself be the offset reset, so allow the OffsetsReset event to have a
+        # slightly later timestamp. A fetch can only have been affected by an earlier reset.
         until_ms = entry.step.at_ms + (SAME_COMMIT_TOLERANCE_MS if entry.cause == "commit" else 0)
         resets = self._history.find(ev.OffsetsReset, entry.other.at_ms, until_ms, moves_partition)
         return self._tracer.trace(min(resets, key=lambda event: abs(event.at_ms - entry.step.at_ms), default=None))

@@ -48,8 +48,8 @@ def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
             tracer.silence(broker_id, [node_id], at_ms, at_ms)
     elif error in _OF_LEADERS or (error in _OF_COORDINATORS and topic):
         epochs = [epoch for name in ("leader_epoch", "sent_leader_epoch") if isinstance(epoch := numbers.get(name), int)]
-        # Also look for a slightly later election, because a broker may act on an election result before the controller has timestamped the
-        # election event.
+        # Also accept an election with a slightly later timestamp. A broker may act on the election result before the controller timestamps
+        # the election event.
         late = tracer.election(topic, partition, at_ms + SAME_COMMIT_TOLERANCE_MS)
         is_known = late is not None and error in _OF_LEADERS and late.new_leader_epoch <= max(epochs, default=-1)
         if not tracer.trace(late if is_known else tracer.election(topic, partition, at_ms)):

@@ -39,7 +39,8 @@ def link_faults(
 ) -> list[ev.LinkCut | ev.LinkImpaired]:
     """Return the link faults between a node and its peers during a time range. If ``peers`` is None, all other nodes are considered.
 
-    If the link to a peer is cut, also return any other links from the node that are cut, because together they may isolate the node.
+    If the link to a peer is cut, the result includes all of the node's other cut links too. Together, these cuts may have isolated the
+    node.
     """
 
     def lasts(fault: ev.LinkCut | ev.LinkImpaired) -> bool:
@@ -62,8 +63,8 @@ def link_faults(
 
 
 def obstacles(history: EventHistory, node_id: int, peers: Collection[int] | None, since_ms: float, until_ms: float) -> list[ev.Event]:
-    """Return the faults that prevented a node from reaching its peers during a time range. An overloaded host machine is reported only if
-    no other cause is found.
+    """Return the faults that prevented a node from reaching its peers during a time range. High load on the host machine is reported as the
+    cause only if nothing else is found.
     """
     found = [*absences(history, node_id, since_ms, until_ms), *link_faults(history, node_id, peers, since_ms, until_ms)]
     began = None if found else history.latest(StarvationBegan, until_ms)

@@ -37,7 +37,9 @@ _SETTLED: Final = frozenset({"Stable", "Empty", "Dead"})
 
 
 class Tracer:
-    """Builds one causal chain. Callers add the outcome to explain, and the tracer adds its recorded causes."""
+    """Builds one causal chain. The caller adds the outcome that needs explaining. The tracer then adds the recorded causes of that
+    outcome.
+    """
 
     def __init__(self, history: EventHistory, say: Voice) -> None:
         self.history = history
@@ -45,8 +47,8 @@ class Tracer:
         self._steps: list[tuple[float, ChainStep]] = []
         self._seen: set[int] = set()
         self._effect_ms = inf
-        """The timestamp of the effect that is currently being explained. Its causes are sorted before it, even if their timestamps are
-        later.
+        """The timestamp of the effect that is currently being explained. Causes are always listed before their effect, even if they have
+        later timestamps.
         """
 
     def chain(self) -> Chain:
@@ -157,8 +159,8 @@ class Tracer:
         since_ms = -inf if former is None else former.at_ms
         changes = history.find(ev.RaftStateChanged, since_ms, event.at_ms)
         own = [change for change in changes if change.node_id == event.node_id]
-        # Treat the election as having started when the winner last left the follower or leader state. Any failed voting rounds after that
-        # are omitted to keep the explanation short.
+        # Find the start of the election: the last time that the winning node stopped being a follower or leader. To keep the explanation
+        # short, omit any unsuccessful voting rounds that followed.
         stood = next((change for change in reversed(own) if change.old_state in ("follower", "leader")), own[0] if own else None)
         if former is not None:
             resigned = next((change for change in changes if (change.node_id, change.new_state) == (former.node_id, "resigned")), None)
@@ -182,11 +184,11 @@ class Tracer:
     # --- ZooKeeper ---------------------------------------------------------------------------------
 
     def _servers(self) -> set[int] | None:
-        """Return the ids of the ZooKeeper servers, or None if no server start was recorded."""
+        """Return the ids of the ZooKeeper servers, or None if no startup event was recorded for any server."""
         return {started.node_id for started in self.history.find(ev.NodeStarted, where=lambda event: event.role == ZOOKEEPER)} or None
 
     def _last_session(self, fenced: ev.BrokerFenced) -> zk.ZkSessionEnded | None:
-        """Return the event that ended a broker's ZooKeeper session after the broker last came online."""
+        """Return the event for the end of a broker's ZooKeeper session. Only events since the broker last came online are considered."""
         history, broker_id = self.history, fenced.broker_id
         back = history.latest(ev.BrokerUnfenced, fenced.at_ms - 1, lambda event: event.broker_id == broker_id)
         since_ms = -inf if back is None else back.at_ms

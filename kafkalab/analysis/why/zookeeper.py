@@ -9,15 +9,16 @@ from kafkalab.analysis.why.history import EventHistory
 from kafkalab.engine.telemetry.zookeeper import ControllerElectionStepped, ZkSessionEnded
 
 _RACE_MS: Final = 1_000.0
-"""The maximum duration of a controller election. A broker that tries to become controller any later is assumed to have just started up, and
-is not counted as a candidate.
+"""The maximum duration of a controller election. If a broker tries to become the controller after this period, it is assumed to have just
+started and is not counted as a candidate.
 """
 
 
 class Succession(NamedTuple):
     """The steps of a controller failover.
 
-    A step is None if it has not happened yet or was not needed. For example, no session ends if a client deletes ``/controller`` directly.
+    A step is None if it has not happened yet or was skipped. For example, if a client deletes ``/controller`` directly, the failover
+    happens without the old controller's ZooKeeper session ending.
     """
 
     former: ControllerElectionStepped | None  # The event in which the previous controller was elected

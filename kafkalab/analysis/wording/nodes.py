@@ -113,7 +113,7 @@ WORDINGS: Final[Wordings] = {
     ev.BrokerRegistered: Wording(_registered),
     ev.BrokerFenced: Wording(_fenced),
     ev.BrokerUnfenced: Wording(_unfenced),
-    # Use DEBUG, because the log line for the election already includes the winner, the cause and the voters.
+    # Log this at DEBUG level. The election has its own log line, which already includes the winner, the cause and the voters.
     ev.RaftStateChanged: Wording(_raft_state_changed, logging.DEBUG),
     ev.VoteAnswered: Wording(vote_answered, logging.DEBUG),
     ev.QuorumLeaderElected: Wording(_quorum_leader_elected),

@@ -1,6 +1,6 @@
 """Runs uvicorn embedded in another application's process.
 
-The server limits its connections, does not wake up while idle, and leaves the logging configuration unchanged.
+The server limits the number of connections, does not poll while idle, and leaves the logging configuration unchanged.
 """
 
 from __future__ import annotations
@@ -76,7 +76,8 @@ class _Server(uvicorn.Server):
                     transport.abort()
                     return
                 connections.add(self.client, transport)
-                # Disable Nagle's algorithm. The headers and body are written separately, so it would delay each response by 40 ms.
+                # Disable Nagle's algorithm, which would delay each response by 40 ms because the headers and the body are written
+                # separately.
                 transport.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
             def connection_lost(self, exc: Exception | None) -> None:
@@ -104,12 +105,13 @@ class _Server(uvicorn.Server):
         super().__init__(config)
 
     async def main_loop(self) -> None:
-        """Sleep until the server is stopped. Uvicorn's own loop wakes up ten times a second."""
+        """Sleep until the server is stopped. This replaces Uvicorn's default loop, which wakes up ten times a second."""
         self._stop.setblocking(False)
         loop = asyncio.get_running_loop()
         await loop.sock_recv(self._stop, 1)
         self.force_exit = True
-        # Stop accepting connections, and finish setting up the accepted ones. asyncio leaks them if the server closes first.
+        # Stop accepting connections, and finish setting up those that were already accepted. If the server closed during that setup,
+        # asyncio would leak the connections.
         for server in self.servers:
             for listening in server.sockets:
                 loop.remove_reader(listening.fileno())

@@ -1,8 +1,8 @@
 """Enforces the authorizer's decisions on requests.
 
 Each API module defines an authorization rule, ``authorize(access, request)``, which runs before the handler. The rule can deny the whole
-request, or remove the denied parts and add their errors to the response. Either way, the handler sees only authorized operations. Rules are
-skipped for super users and on nodes without an authorizer.
+request. It can also remove just the denied parts and report errors for them in the response. Either way, the handler sees only authorized
+operations. Rules are skipped for super users, and also if the node has no authorizer.
 """
 
 from __future__ import annotations
@@ -122,7 +122,9 @@ class Access:
         self.sift(request, "topics", operation, ResourceType.TOPIC, self.topic_name, message=message)
 
     def refuse(self, request: Any, field: str, items: list[Any], error: Errors, message: str | None = None) -> None:
-        """Remove items from a list field of the request, and add an error result for each item using the API's ``error_response``."""
+        """Reject individual items in a request. The items are removed from the request's list field, and each gets an error result built by
+        the API's ``error_response``.
+        """
         if not items:
             return
         self.denied_items += tuple(items)
@@ -181,8 +183,8 @@ def anyone(access: Access, request: Any) -> None:
 
 
 def in_handler(access: Access, request: Any) -> None:
-    """A no-op authorization rule for APIs whose required permissions depend on the current state. Their handlers check ``ctx.access``
-    themselves.
+    """An authorization rule that does nothing. For some APIs, the required permissions depend on the current state. Those APIs use this
+    rule, and their handlers check ``ctx.access`` directly.
     """
 
 

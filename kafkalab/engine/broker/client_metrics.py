@@ -40,7 +40,9 @@ log = logging.getLogger(__name__)
 INSTANCES_KEPT_MAX: Final = 16_384
 """The maximum number of client instances to track. Above this limit, the instance that has been idle the longest is evicted."""
 INSTANCE_KEPT_MS: Final = 60_000
-"""The minimum time before an idle client is evicted. If three push intervals are longer than this, that duration is used instead."""
+"""The minimum time for which an idle client is kept. A client is evicted after this time or after three push intervals, whichever is
+longer.
+"""
 ACCEPTED_COMPRESSION: Final = (Codec.ZSTD, Codec.LZ4, Codec.GZIP, Codec.SNAPPY)
 """The accepted compression codecs, in order of preference. A client that supports none of them pushes uncompressed metrics."""
 _KNOWN_COMPRESSION: Final = frozenset(map(int, Codec))
@@ -202,7 +204,8 @@ class ClientMetricsManager:
         metrics = tuple(sorted({name for subscription in own for name in subscription.metrics}))
         if ALL_METRICS in metrics:
             metrics = (ALL_METRICS,)
-        # The default push interval is also the maximum. Clients that match no subscription check again at this interval.
+        # The default push interval is also the upper limit. A client that matches no subscription checks for new subscriptions at the
+        # default interval.
         interval_ms = min((INTERVAL_MS_DEFAULT, *(subscription.interval_ms for subscription in own)))
         return _Instance(client, self._version, metrics, interval_ms, _subscription_id(instance_id, metrics, interval_ms))
 

@@ -74,7 +74,9 @@ def _copy(resource: Any, is_incremental: bool) -> Mapping[str, Any]:
 def _local_result(
     services: BrokerServices, request: _Request, resource: Any, counts: Mapping[tuple[int, str], int], *, is_incremental: bool
 ) -> _Row | None:
-    """Return the result for a resource that this broker rejects or changes locally, or None if the change must be forwarded."""
+    """Return the result of a resource's config change if this broker can reject or apply the change itself. Return None if the change must
+    be forwarded.
+    """
     key = (resource.resource_type, resource.resource_name)
     try:
         if counts[key] > 1:
@@ -117,7 +119,8 @@ def _check(services: BrokerServices, resource: Any, *, is_incremental: bool) -> 
 def _apply(configs: dict[str, str], change: IncrementalAlterConfigsRequest.Config) -> None:
     """Apply one change to a copy of a broker's configs.
 
-    :raises ApiError: if the change is invalid. The message matches Kafka's brokers, which word it differently from Kafka's controllers.
+    :raises ApiError: if the change is invalid. Kafka's brokers and controllers word this error differently, and the message here uses the
+        brokers' wording.
     """
     name, operation = change.name, change.config_operation
     if operation == Operation.DELETE:

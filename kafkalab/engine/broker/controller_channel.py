@@ -21,8 +21,8 @@ RETRY_BACKOFF_MS: Final = 50.0
 LEADER_CHECK_MS: Final = 100.0
 """How often to check whether the active controller has changed while a request is in flight.
 
-The request is resent to the new controller only after two consecutive checks show a change. Waiting for the second check gives the old
-controller time to respond with NOT_CONTROLLER if it is still alive.
+The request is resent only after two consecutive checks show that the controller has changed. If the old controller is still alive, this
+delay gives it time to respond with NOT_CONTROLLER.
 """
 FORWARD_TIMEOUT_MS: Final = 30_000.0
 FRAME_SIZE_BYTES: Final = 4
@@ -52,8 +52,8 @@ class ControllerChannel:
     ) -> None:
         """Send a request. ``on_response`` is called with None if no controller responds before the deadline.
 
-        Only NOT_CONTROLLER is retried. Responses with other errors are passed to the callback. After a failover, the old controller may
-        have executed the request even though it never responded.
+        NOT_CONTROLLER is the only error code that causes a retry. Responses with other errors are passed to the callback. A missing
+        response does not mean that the request failed: in a failover, the old controller may have executed it without responding.
         """
         self._attempt(api_key, body, on_response, self._clock.now_ms() + timeout_ms)
 

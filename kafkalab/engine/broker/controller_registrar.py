@@ -62,8 +62,8 @@ class ControllerRegistrar:
         Registration is deferred until metadata.version is known.
         """
         if not delta.changed_features and self._node_id not in delta.changed_controllers:
-            # Ignore unrelated metadata changes. The registration response can arrive before its record is replayed, and a change in between
-            # would make this controller register twice.
+            # Ignore unrelated metadata changes. The registration response can arrive before the registration record is replayed. If an
+            # unrelated change were handled during that gap, this controller would register a second time.
             return
         registered = image.controllers.get(self._node_id)
         self._is_registered = registered is not None and registered.incarnation_id == self._incarnation_id

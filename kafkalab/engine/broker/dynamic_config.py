@@ -30,7 +30,8 @@ class DynamicConfig:
         try:
             changed = self._config.apply_dynamic(dynamic_default, dynamic)
         except ConfigError as error:
-            # The configs can be invalid on this node if they were validated on a node with different static configs.
+            # Another node may have validated these configs against its own static configs. They can still be invalid on this node if its
+            # static configs differ.
             log.error("node %d: cannot apply the dynamic configs: %s", self._node_id, error)
         else:
             if changed:

@@ -35,7 +35,9 @@ class ErrorRecorder:
         self._explain = explain
 
     def responded(self, ctx: RequestContext, response: Any) -> int:
-        """Record the errors in a response, which may be an encoded frame. Return the first error code, or 0 if there is no error."""
+        """Record the errors in a response. The response may already be encoded as a frame. Return the first error code, or 0 if there is no
+        error.
+        """
         stats = ctx.connection.stats
         stats.last_error = ""
         if not self._sink.keeps_levels:

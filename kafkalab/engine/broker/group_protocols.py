@@ -49,7 +49,7 @@ def require_protocol(services: BrokerServices, ctx: RequestContext, protocol: st
     :raises ApiError: UNSUPPORTED_VERSION.
     """
     if cause := why_disabled(services, ctx, protocol):
-        # Emit an event with the cause, because clients only report an unsupported version error.
+        # Emit an event that explains the cause. The client itself reports only an unsupported version error.
         services.sink.emit(
             ConsumerProtocolRefused(
                 at_ms=services.clock.wall_ms(),

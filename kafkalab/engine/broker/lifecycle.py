@@ -97,9 +97,9 @@ class BrokerLifecycle:
         """:param on_running: called once, when the broker is unfenced.
         :param on_failed: called with the reason if the broker gives up.
         :param is_ready: returns whether all of the broker's replicas are open. The broker stays fenced until then.
-        :param zookeeper_level: the only metadata.version that the broker supports. Set only for a ZooKeeper-mode broker during a migration
-            (KIP-866). Such a broker does not replay the metadata log or report log directories. It retries registration indefinitely,
-            because a ZooKeeper-mode controller may still be active.
+        :param zookeeper_level: the single metadata.version that a ZooKeeper-mode broker supports. This is set only if the broker is in
+            ZooKeeper mode during a migration (KIP-866). Such a broker does not replay the metadata log or report log directories. It
+            retries registration indefinitely, because a ZooKeeper-mode controller may still be active.
         """
         self._node_id = node_id
         self._cluster_id = cluster_id
@@ -230,7 +230,9 @@ class BrokerLifecycle:
         self._on_failed(why)
 
     def _register_directories(self, image: MetadataImage) -> None:
-        """Register again, with the same incarnation id, to report the log directories once metadata.version supports them (KIP-858)."""
+        """Register again to report the broker's log directories, reusing the same incarnation id. This is done once metadata.version
+        supports log directories (KIP-858).
+        """
         broker = image.brokers.get(self._node_id)
         is_known = broker is None or broker.broker_epoch != self.broker_epoch or bool(broker.log_dirs)
         is_in_service = self.state in (BrokerState.RECOVERY, BrokerState.RUNNING)
@@ -289,7 +291,7 @@ class BrokerLifecycle:
             return
         self._heartbeat_under_way = True
         self._heartbeat_again = False
-        # The interval is measured from one request to the next, regardless of the response time.
+        # Schedule the next heartbeat before sending this one, so that the response time does not lengthen the interval.
         self._schedule(self._interval_ms)
         offline_ids = self._directories.offline_ids
         body: BrokerHeartbeatRequest.Body = {

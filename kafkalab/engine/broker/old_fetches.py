@@ -1,4 +1,4 @@
-"""Selects the batches to convert for Fetch versions 0 to 3, which return message formats 0 and 1.
+"""Selects the batches to down-convert for old Fetch requests. Fetch versions 0 to 3 return records in message format 0 or 1.
 
 The conversion itself is in :mod:`~kafkalab.engine.record.message_sets`.
 """
@@ -28,8 +28,8 @@ def prepare_items(services: BrokerServices, items: Sequence[FetchItem]) -> None:
     """Reject partitions whose topic has down-conversion disabled. For the remaining partitions, advance the fetch offset to the next batch
     that has records.
 
-    Message sets cannot represent transaction markers or offsets removed by compaction, so the consumer cannot skip those offsets on its
-    own.
+    The broker must advance the offset because the consumer cannot do so itself. The legacy message format has no way to represent
+    transaction markers or the gaps left by compaction.
     """
     for item in items:
         partition = services.replica_manager.partition(item.key)
@@ -71,7 +71,7 @@ def convert_results(
         item, batches = items[at], cast(bytes, result["records"])
         messages, end = b"", 0
         if not size or (size < max_bytes and used_bytes < CONVERTED_BYTES_MAX and used_records < CONVERTED_RECORDS_MAX):
-            # Each partition has its own budget, so that a batch that is too large does not block the other partitions.
+            # Give each partition its own conversion budget, so that an oversized batch in one partition does not block the others.
             budget = ConversionBudget()
             limits = min(item.max_bytes, max_bytes - size), RESPONSE_RECORDS // len(readable)
             try:

@@ -1,7 +1,7 @@
 """Caches the partition lists in Metadata responses until the metadata image changes.
 
-After each leader change, clients may request metadata for thousands of partitions. Only data that is identical for all clients of a
-listener is cached. Permissions, missing topics and the broker list are evaluated for each request.
+Caching helps because clients may request metadata for thousands of partitions after each leader change. The cache holds only data that is
+the same for all clients of a listener. Permissions, missing topics and the broker list are evaluated for each request.
 """
 
 from __future__ import annotations

@@ -22,8 +22,8 @@ controller traffic.
 
 
 def release_for(release: KafkaRelease | None, client_id: str) -> KafkaRelease | None:
-    """If a client is restricted to the API versions of an older Kafka release, return that release. Brokers and KafkaLab's own clients are
-    never restricted.
+    """Return the older Kafka release to emulate for a client, or None if the client may use all API versions. Brokers and KafkaLab's own
+    clients may always use all versions.
     """
     return None if client_id.startswith(OWN_CLIENT_PREFIXES) or PEER.fullmatch(client_id) else release
 

@@ -128,7 +128,8 @@ class Router:
         ctx.frame = b""
         spec = self._specs[ctx.api_key]
         if ctx.version > spec.max_version:
-            # Only ApiVersions requests reach this point. A version 0 response tells the client which versions are supported (KIP-511).
+            # Only an ApiVersions request can reach this point with an unsupported version. Respond in the version 0 format, and tell the
+            # client which versions are supported (KIP-511).
             ctx.version = 0
             own = {"api_key": spec.key, "min_version": spec.min_version, "max_version": spec.max_version}
             ctx.respond({"error_code": Errors.UNSUPPORTED_VERSION, "api_keys": [own]})

@@ -97,7 +97,7 @@ def acknowledge(
 def _runs(batches: Iterable[Any], *, may_renew: bool) -> list[AcknowledgedRun]:
     """Convert acknowledgement batches to offset ranges. All offsets in a range have the same acknowledgement type.
 
-    A batch specifies either one type for all its offsets or one type per offset.
+    Each batch specifies either a single acknowledgement type for all its offsets, or a separate type for each offset.
     """
     runs: list[AcknowledgedRun] = []
     kind_max = AcknowledgeType.RENEW if may_renew else AcknowledgeType.REJECT

@@ -1,7 +1,7 @@
 """Creates topics automatically for Metadata requests, coordinator lookups and streams groups.
 
-If creation fails, the client sees only that the topic does not exist yet, and retries. The cause is emitted as a telemetry event so that
-the user can see it. The event is repeated only if the cause changes.
+If creation fails, the client is only told that the topic does not exist yet, so it retries. A telemetry event tells the user why creation
+failed. The event is repeated only if the reason changes.
 """
 
 from __future__ import annotations

@@ -147,7 +147,7 @@ class TransactionVerifier:
     def _ask(self, request: _Request) -> None:
         coordinator = self._coordinator_of(request.writer.transactional_id)
         if coordinator is None:
-            # Report the failure asynchronously. The queued requests may fail in the same way, which would otherwise cause deep recursion.
+            # Report the failure asynchronously. A synchronous call could recurse deeply if the queued requests all failed in the same way.
             self._clock.call_later(0, lambda: self._fail(request, Errors.COORDINATOR_NOT_AVAILABLE))
             return
         self._queues.setdefault(coordinator, []).append(request)

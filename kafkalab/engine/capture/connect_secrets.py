@@ -1,8 +1,8 @@
 """Redacts Kafka Connect's plaintext secrets from captured records. This covers connector configs and the session key. It also covers stack
 traces, because they can include config values.
 
-A node does not know which topics Connect uses, so Connect records are recognized by their key and value prefixes, regardless of the client.
-A node also does not know which configs are passwords, so the entire value after the prefix is redacted.
+A node does not know which topics Connect uses. It therefore recognizes Connect records by their key and value prefixes, no matter which
+client sends or fetches them. It does not know which configs are passwords either, so it redacts the entire value after the prefix.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import encode_varint, read_varint
 
 STORE_CLIENT_SUFFIXES: Final = ("-configs", "-statuses")
-"""The client id suffixes that a Connect worker uses for its config and status topics (Kafka 3.4+).
+"""The suffixes in the ids of the clients that a Connect worker uses to access its config and status topics (Kafka 3.4+).
 
 Compressed records from these clients are not captured, because the secrets in them cannot be redacted.
 """

@@ -1,4 +1,5 @@
-"""Truncates large record sets in captured messages. The start of each record set is kept, along with the headers of its remaining batches.
+"""Truncates large record sets in captured messages. The start of each record set is kept intact. After that, only the batch headers are
+kept.
 
 Each connection has a capture budget, measured in bytes, that refills over time. Light traffic, such as a debugging session, stays within
 the budget. Once heavy traffic has exhausted it, only the first batch header is captured for each partition.
@@ -17,7 +18,7 @@ from kafkalab.engine.record.message_sets import is_message_set
 WHOLE_BYTES_MAX: Final = 2_048
 """Frames up to this size are never truncated."""
 RECORD_BYTES_MAX: Final = 65_536
-"""The maximum number of record bytes to capture from one request or response, divided among its partitions.
+"""The maximum number of record bytes to capture from one request or response. All partitions in the message share this limit.
 
 This limit applies as long as the connection has not exhausted its capture budget.
 """
@@ -26,8 +27,8 @@ ALLOWANCE_BYTES_PER_MS: Final = 256
 DEBT_BYTES_MAX: Final = 1_000 * ALLOWANCE_BYTES_PER_MS
 """The maximum number of bytes by which a connection can exceed its capture budget.
 
-The full size of each frame is deducted from the capture budget. Capping the deficit lets the budget recover within a second, even after a
-huge frame.
+Each frame's full size is deducted from the budget, so a huge frame can take the budget far below zero. This limit ensures that the budget
+recovers within a second.
 """
 HEADER_COST_BYTES: Final = 4_096
 """The number of bytes deducted from a connection's capture budget for each additional batch header. It is set high because the header may
@@ -100,7 +101,9 @@ class Cutter:
         return kept, tuple(gaps)
 
     def _pieces(self, records: Any, share: int) -> Iterator[tuple[int, Any]]:
-        """Yield the start of a record set and the subsequent batch headers, with their positions."""
+        """Yield (position, bytes) for each part of a record set to capture: first the leading bytes, then the headers of the remaining
+        batches.
+        """
         size = len(records)
         head = _read(records, 0, max(share, HEADER_BYTES))
         # Stop here for legacy message sets, which have no batch headers to capture.

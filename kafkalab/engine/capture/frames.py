@@ -10,7 +10,7 @@ Gap = tuple[int, int, bool]
 """A byte range that was omitted from a captured frame. The tuple holds its position in the original frame, its length, and whether it was
 redacted.
 
-The flag is True for a secret, and False for data that was dropped to save space.
+The last element is True if the bytes were redacted as a secret, and False if they were dropped to save space.
 """
 SPARSE_FROM_BYTES: Final = 65_536
 
@@ -48,7 +48,7 @@ class KeptFrame(NamedTuple):
     def sparse(self) -> bytes:
         """Like :meth:`whole`, but allocate memory only for the bytes that were captured.
 
-        The result is meant to be passed to the protocol decoder. Large record sets are then decoded as memoryviews instead of being copied.
+        Pass the result to the protocol decoder, which then returns large record sets as memoryviews instead of copying them.
         """
         size = self.size
         if size - len(self.kept) <= SPARSE_FROM_BYTES or any(is_secret for _, _, is_secret in self.gaps):

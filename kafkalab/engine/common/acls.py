@@ -147,8 +147,8 @@ class Acl(NamedTuple):
     def of(cls, resource: Any, entry: Any, pattern_type: int) -> Acl:
         """Build an ACL from a decoded message or metadata record.
 
-        The resource, pattern type and entry are separate arguments, because each message nests these fields differently and the name of the
-        pattern type field varies.
+        The resource, pattern type and entry are passed separately because the message types nest them differently. The message types also
+        use different names for the pattern type field.
         """
         return cls(
             ResourceType(resource.resource_type),

@@ -50,7 +50,7 @@ _DEFAULT_SINCE: Final[Mapping[str, tuple[tuple[int, int], ...]]] = MappingProxyT
 )
 """The feature levels used by default when storage is formatted. The features are listed in the same order as in Kafka.
 
-Each feature maps to (level, metadata.version) pairs. The level is the default from that metadata.version onward.
+Each feature maps to (level, metadata.version) pairs. A pair gives the first metadata.version in which that level is the default.
 """
 FEATURE_ORDER: Final = tuple(_DEFAULT_SINCE)
 _NEEDED_METADATA_VERSION: Final[Mapping[tuple[str, int], int]] = MappingProxyType({("eligible.leader.replicas.version", 1): 23})

@@ -1,6 +1,6 @@
 """Lists the metadata.version levels, their names, and whether each level changed the metadata record format.
 
-The names match Kafka's ``MetadataVersion``. A release name without an ``-IV`` suffix refers to that release's last level.
+The names match Kafka's ``MetadataVersion``. A name without an ``-IV`` suffix means the highest metadata version in that release.
 """
 
 from __future__ import annotations

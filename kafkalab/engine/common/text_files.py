@@ -31,8 +31,8 @@ def decode_text(data: bytes, errors: str = "strict") -> str:
 
     :raises UnicodeDecodeError: if the data is not valid UTF-8, UTF-16 or UTF-32.
     """
-    # json.detect_encoding treats a single zero byte as a sign of UTF-16, which is fine for a text file. encoding_of has to be stricter,
-    # because its input may be binary.
+    # json.detect_encoding treats a single zero byte as a sign of UTF-16. That is fine here, because the input is known to be text.
+    # encoding_of has to be stricter, because its input may be binary.
     return data.decode(json.detect_encoding(data), errors).replace("\r\n", "\n").replace("\r", "\n")
 
 

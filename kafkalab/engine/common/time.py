@@ -19,7 +19,7 @@ class Timer(Protocol):
 class SampleDelay(float):
     """A timer delay in ms. This type marks timers that exist only to limit how often telemetry gauges are sampled.
 
-    When a real node is asked for its current gauge values, it fires these timers early.
+    Outside the simulator, a node fires these timers early if it is asked for its current gauge values.
     """
 
     __slots__ = ()

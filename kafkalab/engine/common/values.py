@@ -1,4 +1,6 @@
-"""A base class for frozen dataclasses that makes them faster to import. This matters because many of them are loaded at startup."""
+"""A base class that reduces the import time of frozen dataclasses. Import time matters because many of these classes are defined at
+startup.
+"""
 
 from __future__ import annotations
 

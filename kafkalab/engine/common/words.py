@@ -20,19 +20,21 @@ _PIECE: Final = re.compile(
 )
 """Matches the parts of a command line that need special handling.
 
-The regex alternatives that have no named group consume POSIX quotes and escapes, so that their contents are not mistaken for Windows paths.
+Some alternatives in the regex have no named group. Their purpose is to skip POSIX quotes and escapes, whose contents could be mistaken for
+Windows paths.
 """
 
 
 def split_words(line: str) -> list[str]:
-    """Split like a POSIX shell, but keep the backslashes and apostrophes in Windows paths.
+    """Split a line into words as a POSIX shell does, except that backslashes and apostrophes in Windows paths are preserved.
 
     :raises ValueError: when a quote is not closed.
     """
     try:
         return shlex.split(_PIECE.sub(_for_shlex, line))
     except ValueError:
-        # Retry with backslash escapes disabled. A quoted Windows path that ends in a backslash looks like an unclosed quote.
+        # Retry with backslash escapes disabled. If a quoted Windows path ends in a backslash, the first attempt treats the closing quote as
+        # escaped.
         lexer = shlex.shlex(line, posix=True)
         lexer.whitespace_split = True
         lexer.commenters = lexer.escape = ""

@@ -44,8 +44,8 @@ def feature_records(levels: Mapping[str, int] = INITIAL_FEATURE_LEVELS) -> list[
 def activation_records(
     image: MetadataImage, config: BrokerConfig, *, bootstrap: Sequence[MetadataRecord], in_transaction: bool, is_migrating: bool = False
 ) -> list[MetadataRecord]:
-    """Return the records that a newly active controller must write first. The list is empty if the log is initialized and there is no
-    transaction to abort or migration to finalize.
+    """Return the records that a newly active controller must write first. No records are needed unless the controller has to initialize the
+    log, abort a transaction or finalize a migration.
     """
     records: list[MetadataRecord] = [AbortTransactionRecord(reason="Controller failover")] if in_transaction else []
     if METADATA_VERSION_FEATURE in image.features:

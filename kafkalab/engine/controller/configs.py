@@ -133,7 +133,8 @@ class ConfigChanges:
     def _cleared_elr(self, records: Iterable[ConfigRecord | ClearElrRecord]) -> list[ClearElrRecord]:
         """Build the records that clear the eligible leader replicas (ELR) when min.insync.replicas changes.
 
-        The replicas in the ELR qualified under the old min.insync.replicas, and may not qualify under the new value (KIP-966).
+        The replicas in the ELR became eligible under the old value of min.insync.replicas. They may not be eligible under the new value
+        (KIP-966).
         """
         if not self._elections.elr_enabled:
             return []
@@ -159,8 +160,8 @@ class ConfigChanges:
     def _check_cordoned(self, changes: Changes, current: Mapping[str, str], is_forwarded: bool) -> None:
         """Validate a change to ``cordoned.log.dirs``.
 
-        Only a broker knows its own log directories, so a request that adds a directory must have been validated by that broker. Removing a
-        directory is always allowed.
+        Only the broker knows which log directories it has. A request that adds a directory to the list must therefore go through that
+        broker, which validates it. Removing a directory from the list is always allowed.
         """
         if metadata_version_of(self._image) < CORDONED_DIRECTORIES_SINCE:
             raise ApiError(
@@ -224,7 +225,7 @@ def _directories_in(text: str | None) -> frozenset[str]:
 
 
 def ineffective_settings(records: Iterable[MetadataRecord]) -> list[tuple[str, list[str]]]:
-    """Find the configs that these metadata records set but that KafkaLab does not implement. Return them for each topic or group.
+    """Return the unimplemented configs that these metadata records set, listed separately for each topic or group.
 
     Broker configs are excluded, because each broker logs its own warning.
     """

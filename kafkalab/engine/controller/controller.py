@@ -88,8 +88,8 @@ class QuorumController:
         :param bootstrap: the records to write to an empty log. Defaults to the feature levels of a new cluster.
         :param in_transaction: returns whether the log has an open metadata transaction.
         :param is_migrating: the value of ``zookeeper.metadata.migration.enable``.
-        :param is_on_zookeeper: whether this node is a broker that is elected controller through ZooKeeper. In that mode, brokers do not
-            send heartbeats.
+        :param is_on_zookeeper: whether the cluster runs in ZooKeeper mode. In that mode, one of the brokers is elected as the controller,
+            and brokers do not send heartbeats.
         """
         self.node_id = node_id
         self.cluster_id = cluster_id
@@ -217,7 +217,8 @@ class QuorumController:
     def _fence_stale_broker(self, broker_id: int, broker_epoch: int) -> Plan:
         """Build the plan that fences a broker whose session has expired.
 
-        The broker is checked again first, because it may have sent a heartbeat or been unregistered while this operation was queued.
+        First confirm that the session is still expired. The broker may have sent a heartbeat or been unregistered while this operation was
+        queued.
         """
         broker = self.image.brokers.get(broker_id)
         if broker is None or broker.broker_epoch != broker_epoch or self.sessions.is_valid(broker_id, broker_epoch):

@@ -32,7 +32,7 @@ class PartitionElections:
     """Computes leader and ISR changes from the committed metadata image."""
 
     def __init__(self, image: MetadataImage, config: BrokerConfig, node_id: int, *, is_on_zookeeper: bool = False) -> None:
-        """``node_id`` is this controller's id. Its per-node dynamic configs override the cluster-wide defaults.
+        """``node_id`` is this controller's id. Dynamic configs that are set for that node override the cluster-wide defaults.
 
         In ZooKeeper mode, as in Kafka, the leader epoch is bumped whenever the controller removes a broker from an ISR.
         """
@@ -153,7 +153,7 @@ class PartitionElections:
         return self._remove_from_isrs(broker_id, _is_in_use_by(broker_id))
 
     def without_directories(self, broker_id: int, directories: Collection[uuid.UUID]) -> list[PartitionChangeRecord]:
-        """Return the partition changes that take a broker's replicas in the given log directories offline.
+        """Return the partition changes needed when the given log directories on a broker go offline.
 
         Where possible, these replicas lose leadership and are removed from their ISRs.
         """
@@ -196,7 +196,9 @@ class PartitionElections:
     # --- returning brokers ---------------------------------------------------------------------
 
     def with_unfenced(self, broker_id: int) -> list[PartitionChangeRecord]:
-        """Return the changes that elect a newly unfenced broker as the leader of any leaderless partitions that it can lead."""
+        """Return the partition changes to make when a broker is unfenced. The broker becomes the leader of every leaderless partition that
+        it is eligible to lead.
+        """
         records = []
         rules = self.rules()
         for topic, partition_id, partition in self._partitions_of(broker_id):

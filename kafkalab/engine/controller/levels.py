@@ -1,6 +1,6 @@
 """The minimum metadata.version for each controller feature (KIP-778).
 
-A feature stays disabled below that version, because older nodes could not read the feature's metadata records.
+A feature stays disabled until the cluster reaches that version, because older nodes would be unable to read the feature's metadata records.
 """
 
 from __future__ import annotations

@@ -41,7 +41,7 @@ class OperationQueue:
     """Runs controller operations against the metadata image and appends their records to the log."""
 
     def __init__(self, clock: Clock, raft: MetadataWriter, image: MetadataImage, refusal: Callable[[], ApiError]) -> None:
-        """``refusal`` returns the error to use when it is unknown whether an operation's records were committed."""
+        """``refusal`` is a callback that builds the error for an operation whose records may or may not have been committed."""
         self._clock = clock
         self._raft = raft
         self._image = image

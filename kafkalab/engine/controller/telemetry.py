@@ -1,4 +1,6 @@
-"""Controller telemetry. Each committed metadata change updates the affected gauges and emits events that explain why it happened."""
+"""Controller telemetry. For each committed metadata change, this module updates the affected gauges and emits events that explain the cause
+of the change.
+"""
 
 from __future__ import annotations
 
@@ -57,8 +59,9 @@ _RESOURCE_KINDS: Final[dict[int, ResourceKind]] = {
 class ControllerTelemetry:
     """Converts metadata deltas into telemetry events and gauges.
 
-    Only the active controller reports telemetry. If it crashes just after deleting a resource, that resource's gauge may be left behind. To
-    handle this, standby controllers keep track of deleted resources, and remove their gauges when they become active.
+    Only the active controller reports telemetry. If it crashes just after deleting a resource, that resource's gauge may be left behind.
+    Each standby controller therefore keeps track of deleted resources. When a standby becomes active, it removes the gauges for those
+    resources.
     """
 
     def __init__(self, *, node_id: int, clock: Clock, sink: TelemetrySink, config: BrokerConfig) -> None:
@@ -70,8 +73,8 @@ class ControllerTelemetry:
         self._active_since_ms = 0.0
 
     def watch(self, delta: MetadataDelta) -> None:
-        """Record which resources a metadata delta deletes, so that their gauges can be removed after a failover. Called on standby
-        controllers.
+        """On a standby controller, record which resources a metadata delta deletes. If this controller takes over after a failover, it
+        removes the gauges for those resources.
         """
         for key in self._removed_keys(delta):
             self._gone[key] = None

@@ -1,8 +1,8 @@
 """Buffers the records that open transactions have written to a coordinator's log. These records take effect only when their transaction
 commits.
 
-A coordinator's log is compacted, so only the last record for each key survives. The in-memory state must match the compacted log. On
-commit, a buffered record is skipped if a later record or tombstone for the same key has already been committed.
+A coordinator's log is compacted, so only the last record for each key survives. The in-memory state must match the compacted log. When a
+transaction commits, a buffered record is therefore skipped if a later record or tombstone with the same key has already been committed.
 """
 
 from __future__ import annotations
@@ -45,8 +45,8 @@ class HeldRecords:
         self.on_held(key)
 
     def outdate(self, key: RecordKey, value: RecordValue | None) -> None:
-        """Handle a non-transactional write to a key. The write supersedes any records that open transactions have written for that key. If
-        the write is a tombstone, those records are discarded.
+        """Handle a non-transactional write to a key. The write supersedes any pending records that open transactions have written for that
+        key. A tombstone goes further and discards the pending records.
         """
         held = self.by_key.get(key)
         if held is None:

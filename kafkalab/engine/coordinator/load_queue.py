@@ -21,7 +21,7 @@ class LoadQueue:
         self._clock = clock
         self._steps: deque[Step] = deque()
         self._timer = Alarm(clock)
-        """Schedules the next time slice for loading shards. Inactive while the queue is idle."""
+        """The timer that resumes shard loading after each time slice. Inactive while the queue is idle."""
         self._ends_ms = 0.0
         self._is_over = False
         """Whether the current time slice has been used up. If time remains, a newly queued shard starts loading immediately."""

@@ -35,7 +35,9 @@ SLICE_BYTES_MAX: Final = 262_144
 SLICE_MS_MAX: Final = 5.0
 """The size and time limits for one loading step. Loading yields to the event loop when either limit is reached."""
 HEAD_BYTES: Final = 2
-"""The size of the prefix at the start of each key and value. It holds the record type in a key, and the version in a value."""
+"""The size of the prefix at the start of each key and value. A key's prefix holds the record type, and a value's prefix holds the
+version.
+"""
 
 Decode = Callable[[bytes | None, bytes | None], CoordinatorRecord]
 """A function that decodes a record's key and value.

@@ -9,8 +9,8 @@ shard waits until the whole log is committed. This normally takes one follower f
 until a replica rejoins. During that time, writes are rejected and reads are served from the state at the high watermark, as in Kafka's
 group coordinator.
 
-An operation on a shard is called a command. It returns records and a callback (:mod:`~kafkalab.engine.coordinator.result`), which are
-processed by :mod:`~kafkalab.engine.coordinator.writes`.
+An operation on a shard is called a command. A command returns records and a callback (see :mod:`~kafkalab.engine.coordinator.result`). Both
+are then processed by :mod:`~kafkalab.engine.coordinator.writes`.
 """
 
 from __future__ import annotations
@@ -35,8 +35,8 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 log = logging.getLogger(__name__)
 
 STALL_CHECK_MS: Final = 1_000
-"""How often to check whether a partition is below the minimum ISR size while its shard is loading. If it is, loading cannot finish, and the
-problem is reported.
+"""While a shard is loading, its partition's ISR size is checked at this interval. An ISR below the minimum size is reported, because it
+prevents loading from finishing.
 """
 
 S = TypeVar("S", bound=CoordinatorShard)
@@ -190,8 +190,8 @@ class CoordinatorRuntime(Generic[S]):
     def active_shard(self, partition: int) -> S:
         """Return a partition's fully loaded shard.
 
-        :raises ApiError: in the same cases as :meth:`readable_shard`. Also raises COORDINATOR_NOT_AVAILABLE if the shard is read-only,
-            because that is the usual error for a coordinator write while the ISR is below its minimum size.
+        :raises ApiError: in the same cases as :meth:`readable_shard`, or with COORDINATOR_NOT_AVAILABLE if the shard is read-only.
+            Coordinators normally return that error when they cannot write because the ISR is too small.
         """
         shard = self.readable_shard(partition)
         if not shard.context.is_active:
@@ -219,7 +219,8 @@ class CoordinatorRuntime(Generic[S]):
         version: int,
         answer: Callable[[Errors], None],
     ) -> None:
-        """Write a transaction marker. The transaction's records in this partition are then replayed on commit or discarded on abort.
+        """Write a transaction marker. After a commit marker, the records that the transaction wrote to this partition are replayed. After
+        an abort marker, they are discarded.
 
         :raises ApiError: the same errors as :meth:`active_shard`.
         """

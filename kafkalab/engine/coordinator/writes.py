@@ -2,8 +2,9 @@
 
 * A write is appended with acks=all. Once committed, its records are replayed into the shard in log order, and then its callback runs.
 * A write that times out fails with an error, but is still replayed if it is committed later, because the log is the source of truth.
-* Transactional records are held until their marker is committed, and are then replayed or dropped, as they are when the log is loaded.
-* When this broker loses leadership of the partition, all pending writes fail and are no longer replayed.
+* Transactional records are buffered until their transaction marker is committed. They are then replayed if the transaction committed, and
+  dropped if it aborted. Loading the log follows the same rule.
+* When this broker loses leadership of the partition, all pending writes fail, and their records will not be replayed.
 """
 
 from __future__ import annotations
@@ -124,8 +125,8 @@ class PendingWrites:
         self._is_closed = False
 
     def pending_keys(self) -> Iterator[RecordKey]:
-        """Yield the keys of all records that are uncommitted or belong to an open transaction. Code that deletes state must also check
-        these keys, because the records may still take effect.
+        """Yield the keys of all records that are uncommitted or belong to an open transaction. These records may still take effect, so any
+        code that deletes state must check their keys too.
         """
         return chain((key for write in chain(self._late, self._writes) for key, _ in write.records), self.held.by_key)
 
@@ -138,7 +139,7 @@ class PendingWrites:
         try:
             batches = self._build(records, producer)
         except ValueError:
-            # A string such as a group id can be valid in a request but too long to encode in a record.
+            # Encoding can fail because a string, such as a group id, may be valid in a request but too long for a record.
             self._answer(answer, Errors.UNKNOWN_SERVER_ERROR)
             return
         if not batches:

@@ -46,7 +46,9 @@ _REQUEST_LEVEL_ERRORS: Final[Mapping[ApiKey, str]] = {
     ApiKey.ELECT_LEADERS: _CONTROLLER,
     ApiKey.ALTER_PARTITION_REASSIGNMENTS: _CONTROLLER,
 }
-"""The errors that apply to a whole request or group. Listed for APIs whose responses can also contain per-partition errors."""
+"""The errors that apply to a whole request or group rather than to one partition. Only APIs that can return both kinds of error are
+listed.
+"""
 
 _ERRORS: Final[Mapping[ApiKey, str]] = {
     ApiKey.PRODUCE: f"""{_LEADER} NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND REQUEST_TIMED_OUT MESSAGE_TOO_LARGE

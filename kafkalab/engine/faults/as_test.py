@@ -63,7 +63,7 @@ with ThreadPoolExecutor() as pool:
 
 @dataclass(frozen=True, kw_only=True)
 class FaultTestPlan:
-    """Describes the test to generate from a set of fault rules, independently of the programming language."""
+    """A language-independent description of a test that is generated from a set of fault rules."""
 
     name: str
     rules: Sequence[Rule]
@@ -88,8 +88,8 @@ def plan_test(rules: Sequence[Rule], topics: Mapping[str, int] | None = None, in
     :param topics: the topics that the test needs, with their partition counts. Topics referenced by the fault rules are added
         automatically.
     :param inputs: the topics that the application reads but does not write. All other topics are outputs. If omitted, the inputs are
-        inferred from the fault rules. If no rule targets a consumer, there are no inputs. Otherwise, every topic is an input unless it
-        appears in a rule that does not target a consumer.
+        inferred from the fault rules. There are no inputs unless at least one rule targets consumers. If one does, the topics named in
+        non-consumer rules are outputs, and all remaining topics are inputs.
     """
     assert rules, "a test is about a rule"
     needed = dict(topics or {})
@@ -179,5 +179,7 @@ def _arguments(rule: Rule) -> str:
 
 
 def _literal(value: object) -> str:
-    """Format a value as a Python literal. Strings use the double-quoted JSON form whenever Python would parse it as the same string."""
+    """Format a value as a Python literal. A string is written in JSON syntax, with double quotes, unless Python would interpret that text
+    differently.
+    """
     return json.dumps(value, ensure_ascii=False) if isinstance(value, str) and value.isprintable() else repr(value)

@@ -28,9 +28,9 @@ from kafkalab.engine.telemetry.rules import FieldValue, HeldField
 FIELDS_MAX: Final = 500
 """The maximum number of fields listed for a request. Additional fields are omitted."""
 TEXT_BYTES_MAX: Final = 32_767
-"""The protocol's maximum string length. Longer record keys and values are not listed."""
+"""The protocol's maximum string length. Record keys and values that exceed it are omitted from a request's field list."""
 RECORD_FIELD: Final = ".records["
-"""A substring that identifies field paths that refer to a record key or value."""
+"""A field path that contains this substring refers to a record key or value."""
 
 _RANGES: Final[Mapping[str, tuple[float, float]]] = {
     **{f"int{bits}": (-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for bits in (8, 16, 32, 64)},

@@ -23,8 +23,8 @@ CLIENTS: Final = -1
 RETRANSMIT_FIRST_MS: Final = 200.0
 RETRANSMIT_MAX_MS: Final = 120_000.0
 RETRANSMITS_MAX: Final = 15
-"""Linux's retransmission limit (``tcp_retries2``). The timeout starts at 200 ms and doubles up to 120 s. After 15 retransmissions, about 15
-minutes, the connection is closed.
+"""Linux's retransmission limit (``tcp_retries2``). The timeout starts at 200 ms and doubles each time, up to 120 s. The connection is
+closed after 15 retransmissions, which take about 15 minutes.
 """
 SYN_FIRST_MS: Final = 1_000.0
 """The delay before TCP first retransmits a SYN packet."""
@@ -60,7 +60,9 @@ class LinkFault:
     jitter_ms: float = 0.0
     """The maximum random amount added to or subtracted from each chunk's delay. Chunks are never reordered."""
     loss: float = 0.0
-    """The probability that a chunk is lost and retransmitted, which also delays all later data on the connection."""
+    """The probability that a chunk of data is lost and has to be retransmitted. A retransmission also delays all later data on the
+    connection.
+    """
     bytes_per_second: float = 0.0
     """The bandwidth limit, or 0 for no limit."""
 
@@ -127,7 +129,7 @@ class LinkFaults:
 
 
 class LinkQueue:
-    """Holds the data in transit in one direction on a connection with a network fault, and tracks when each item is due to arrive.
+    """A queue of in-transit data for one direction of a faulty connection. It tracks when each item is due to arrive.
 
     The queue does not inspect its items. Closing the connection is represented by an item of size 0. Times are in milliseconds on the
     monotonic clock.
@@ -194,8 +196,8 @@ class LinkQueue:
         return self._queue[0][0]
 
     def take(self, now_ms: float) -> object | None:
-        """Remove and return the next item that is due, or None if no item is due. Return :data:`GIVEN_UP` if TCP would close the connection
-        instead of delivering the item.
+        """Remove and return the next item that is due for delivery, or return None if nothing is due. Return :data:`GIVEN_UP` if TCP would
+        close the connection instead of delivering the item.
         """
         due_ms = self.next_ms()
         if due_ms is None or due_ms > now_ms:

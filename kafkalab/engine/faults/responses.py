@@ -1,4 +1,4 @@
-"""Modifies a response before it is encoded, to inject errors for individual resources or to corrupt a batch."""
+"""Modifies a response before it is encoded. Used to inject errors for individual resources, or to corrupt a batch."""
 
 from __future__ import annotations
 
@@ -93,8 +93,8 @@ def _has_errors(layout: Layout) -> bool:
 
 
 def _key(layout: Layout, subject: RuleSubject) -> dict[str, Any]:
-    """Return the fields that identify a resource, such as a topic or partition, in a response entry. The first field is the entry's key.
-    The result is empty if ``layout`` has no field that identifies the resource.
+    """Return the fields that a response entry uses to identify its resource, such as a topic or partition. The first field is the entry's
+    key. The result is empty if ``layout`` has no such field.
     """
     known = {
         **dict.fromkeys(PARTITION_FIELDS, subject.partition),

@@ -1,8 +1,8 @@
 """Extracts a request's subjects (the partitions, topics, groups and transactional ids that it refers to) for any API and version.
 
-Requests are represented as dicts, in the form that the encoder accepts. One traversal works for all APIs, because Kafka's message
-definitions use only a few field names for these resources. The traversal can also remove resources from a request, so that the broker
-handles only the rest. Request capture uses the same field names, so capture filters and fault rules match topics and groups identically.
+Requests are represented as dicts, in the form that the encoder accepts. The same code can find the resources in any API's request, because
+Kafka's message definitions use only a few field names for them. It can also remove resources from a request, so that the broker handles
+only the rest. Request capture uses the same field names, so capture filters and fault rules match topics and groups identically.
 """
 
 from __future__ import annotations
@@ -32,8 +32,8 @@ SUBJECT_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id
 KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
 RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
 _GROUP_ONLY_APIS: Final = apis_with(ApiRole.HEARTBEAT)
-"""The APIs for which a fault rule can match on the group, but not on a topic or partition. These requests include topics and partitions
-only when something about them has changed.
+"""The APIs for which a fault rule can match on the group, but not on a topic or partition. These are heartbeat requests, which omit their
+topic and partition fields unless those fields have changed.
 """
 
 
@@ -92,8 +92,8 @@ def named(subjects: Sequence[RuleSubject]) -> str:
 
 
 def _filter_subjects(part: Any, kind: str, outer: RuleSubject, name_of: TopicNames, keeps: Callable[[RuleSubject], bool]) -> Any:
-    """Filter a request or one of its array elements, retaining only the resources that ``keeps`` accepts. Return None if no resources
-    remain.
+    """Filter the resources in a request, or in an array element within a request. Keep a resource only if the ``keeps`` predicate accepts
+    it. Return None if no resources remain.
     """
     if not isinstance(part, Mapping):
         return part if keeps(outer._replace(**{kind: part}) if kind else outer) else None

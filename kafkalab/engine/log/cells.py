@@ -114,7 +114,7 @@ def _batches(read: Callable[[int], LogPiece], piece: LogPiece, end_offset: int) 
         for at, header in iter_headers(piece.data):
             if header.base_offset >= end_offset:
                 return
-            # Skip batches that do not advance the offset, which can occur in a corrupt file.
+            # A corrupt file can contain batches that do not advance the offset. Skip them.
             if header.next_offset > next_offset:
                 next_offset = header.next_offset
                 yield piece, at, header

@@ -3,8 +3,8 @@
 A KafkaLab or Apache Kafka node may be writing to the files while they are read. To allow for that, the readers ignore a trailing partial
 batch, a segment that is deleted during the read, and the zeros at the end of a preallocated index.
 
-Invalid data in the middle of a file is not detected until the reader reaches it. The classes that read a whole directory then raise an
-error, while the functions that read a single file let the caller handle it.
+Invalid data in the middle of a file is not detected until the reader reaches it. At that point, the classes that read a whole directory
+raise an error. The functions that read a single file leave the caller to deal with the invalid data.
 
 >>> for batch in PartitionReader(Path("data/node-1/orders-0")).batches():  # doctest: +SKIP
 ...     print(batch.header.base_offset, batch.header.record_count, batch.is_valid)

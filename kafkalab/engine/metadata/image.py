@@ -357,8 +357,8 @@ class MetadataImage:
 
     def _replay_feature(self, record: FeatureLevelRecord, delta: MetadataDelta, offset: int) -> None:
         if record.name == KRAFT_VERSION_FEATURE:
-            # Ignore this record, because kraft.version is stored in Raft control records. Kafka 4.0 also wrote kraft.version as a feature
-            # level record (KAFKA-18979).
+            # Ignore this record, because kraft.version is read from the Raft control records. The record exists only because Kafka 4.0 also
+            # wrote kraft.version as a feature level (KAFKA-18979).
             return
         delta.changed_features.add(record.name)
         if record.feature_level == 0:

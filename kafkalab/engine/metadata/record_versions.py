@@ -1,7 +1,7 @@
 """Selects the version in which each metadata record is written, based on the cluster's ``metadata.version``.
 
-Every node must be able to read the records, and older nodes cannot read newer record versions. Each record version requires the same
-minimum ``metadata.version`` as in Kafka (kafka-features; KIP-631, KIP-858, KIP-966, KIP-1066).
+Every node must be able to read the records, but older nodes cannot read newer record versions. Each record version therefore requires a
+minimum ``metadata.version``. The minimums match Kafka's (kafka-features; KIP-631, KIP-858, KIP-966, KIP-1066).
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from kafkalab.engine.protocol.metadata_records import (
     encode_record,
 )
 
-# (first metadata.version, record version) pairs, newest first. Older metadata versions use record version 0.
+# Pairs of (minimum metadata.version, record version), newest first. If the metadata.version is older than all of these, record version 0 is
+# used.
 _FROM: Final[Mapping[type[MetadataRecord], tuple[tuple[int, int], ...]]] = MappingProxyType(
     {
         RegisterBrokerRecord: ((30, 4), (17, 3), (8, 2), (7, 1)),

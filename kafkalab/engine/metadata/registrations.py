@@ -151,7 +151,9 @@ class PartitionRegistration(NamedTuple):
 
 @dataclass(slots=True, kw_only=True, eq=False)
 class TopicImage:
-    """A topic and its partitions. The partition dict is updated in place, but its values are immutable and are replaced on change."""
+    """A topic and its partitions. The partition dict is updated in place. Its values are immutable, so changing a partition replaces its
+    entry.
+    """
 
     name: str
     topic_id: uuid.UUID

@@ -27,12 +27,12 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId
 log = logging.getLogger(__name__)
 
 PARTITION_CHANGES_MIN: Final = 2_000
-"""The minimum number of partition changes needed to trigger a snapshot. Fewer changes than this take only tens of milliseconds to
-replay.
+"""The minimum number of partition changes needed to trigger a snapshot. Below this number a snapshot is not worthwhile, because replaying
+the changes takes only tens of milliseconds.
 """
 CHANGES_PER_PARTITION: Final = 5
-"""The average number of changes per partition required to trigger a snapshot. At this ratio, a snapshot is much smaller than the log it
-replaces.
+"""How many times each partition must have changed, on average, before a snapshot is triggered. After this many changes, a snapshot is much
+smaller than the log that it replaces.
 """
 SETTLED_MS: Final = 1_000
 """How long to wait after the last partition change before writing a snapshot. The delay keeps the snapshot from slowing down a failover or
@@ -96,8 +96,8 @@ class SnapshotGenerator:
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Handle a change to the image, which may trigger a snapshot."""
         if self._snapshots_read != self._loader.snapshots_read:
-            # This node has just loaded a snapshot from the leader, so reset the elapsed time and the change count that trigger the next
-            # snapshot.
+            # This node has just loaded a snapshot from the leader. Reset the timer and the change counter, which determine when the next
+            # snapshot is due.
             self._snapshots_read = self._loader.snapshots_read
             self._last_ms = self._clock.now_ms()
             self._partition_changes = 0

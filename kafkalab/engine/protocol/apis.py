@@ -1,7 +1,7 @@
 """The table of APIs that KafkaLab serves: keys, roles, versions, and the listeners that accept them.
 
-The table is used to build ApiVersions responses, to validate requests in the router, and to tell the codec which versions are flexible
-(https://kafka.apache.org/protocol#protocol_api_keys).
+The table is used to build ApiVersions responses. The router also uses it to validate requests, and the codec uses it to determine which
+versions are flexible (https://kafka.apache.org/protocol#protocol_api_keys).
 """
 
 from __future__ import annotations
@@ -16,8 +16,8 @@ from kafkalab.engine.protocol.messages import ApiKey as ApiKey
 
 
 class ApiRole(Enum):
-    """The purpose of an API. Request capture, fault injection, auditing and the UI all select APIs by role, so a new API only needs a role
-    to work with these features.
+    """The purpose of an API. Request capture, fault injection, auditing and the UI all select APIs by role. Assigning a role to a new API
+    is therefore enough for these features to support it.
     """
 
     WRITE = auto()
@@ -65,8 +65,8 @@ class ApiSpec:
     def oldest_version(self) -> int:
         """The oldest version that the codec and the handler support.
 
-        This is below ``min_version`` if Kafka 4.0 removed versions of the API (KIP-896). Brokers serve those versions only when they
-        emulate an earlier release. Version 0 of the share group APIs is excluded, because it was never stable.
+        The result is lower than ``min_version`` if Kafka 4.0 removed old versions of the API (KIP-896). Brokers serve the removed versions
+        only when they emulate an earlier release. Version 0 of the share group APIs is not supported, because it was never stable.
         """
         return 0 if self.on_broker and self.key < ApiKey.SHARE_GROUP_HEARTBEAT else self.min_version
 

@@ -50,7 +50,7 @@ Buffer = bytes | bytearray | memoryview
 class FileBytes(Protocol):
     """A part of a message that is backed by a file. The connection reads the bytes when it sends the message.
 
-    The encoder concatenates parts that are smaller than :data:`JOIN_BELOW_BYTES`. File-backed parts are always at least that large, so they
+    The encoder copies small parts (below :data:`JOIN_BELOW_BYTES`) into a single buffer. File-backed parts are never that small, so they
     are never copied.
     """
 

@@ -52,8 +52,8 @@ def rejecting_unknown_keys(write: Writer, schema_of: Callable[[int, int], Schema
     spec = API_SPECS[api_key]
 
     def field_at(path: tuple[str, ...]) -> FieldLayout:
-        # Each schema takes milliseconds to load, so try the most likely versions first: the version in use, then the oldest, then the
-        # newest.
+        # Each schema takes milliseconds to load, so try the most likely versions first. Start with the version in use, followed by the
+        # oldest and the newest versions.
         for candidate in (version, spec.min_version, *range(spec.max_version, spec.oldest_version - 1, -1)):
             if (found := _find(layout_of_schema(schema_of(api_key, candidate)).fields, path)) is not None:
                 return found

@@ -10,8 +10,8 @@ The types are in ``messages.pyi``, which is generated from the schemas. They do 
 - Each API key has the type ``Api[request body, decoded response]``. If a function takes ``api_key: Api[BodyT, DecodedT]`` and
   ``body: BodyFor[BodyT]``, the type checker verifies that each call passes the right body for its API.
 
-Each type declares the fields from every version of the message. At run time, however, a field that has been removed from the protocol is
-present only if the decoded version still has it.
+Each type declares the fields from every version of the message. If a field was removed in a later version, the attribute exists at run time
+only in messages that were decoded from an earlier version.
 """
 
 from __future__ import annotations

@@ -4,10 +4,10 @@ Each key class corresponds to one record type. See Kafka's schemas for field des
 released.
 
 Some fields have a null default in Kafka's JSON schemas. Kafka's generated classes ignore that default and use an empty array or message
-instead. For compatibility, a null value in such a field is written explicitly rather than omitted as a default.
+instead. A null in such a field is therefore written explicitly, because Kafka would read an omitted field as empty.
 """
 
-# kafka_field works like dataclasses.field, and all default values passed to it are immutable.
+# These calls are safe as dataclass defaults: kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
 
 from __future__ import annotations
@@ -149,7 +149,7 @@ class KeyValue(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class GroupMetadata(RecordValue):
-    """The group epoch and a hash of the topic metadata that the epoch is based on."""
+    """The group epoch, and a hash of the topic metadata as of that epoch."""
 
     epoch: int = _f("int32")
     metadata_hash: int = _f("int64", 0, tag=0)
@@ -602,7 +602,7 @@ tagged field header and topic id.
 """
 _EMPTY_STRING: Final = 1
 _ONLY_TOPIC_ID: Final = b"\1\0\x10"
-"""The header for a single tagged field with tag 0 and a length of 16 bytes."""
+"""The bytes that start a tagged field section containing only the topic id: one field, with tag 0 and a length of 16 bytes."""
 _NO_TOPIC_ID: Final = bytes(16)
 _OFFSET_COMMIT_HEAD: Final = b"\0\1"
 _INT32: Final = struct.Struct(">i")

@@ -18,7 +18,7 @@ METRICS_READ_MAX: Final = 256
 """The maximum number of metrics to read from one PushTelemetry request. Additional metrics are ignored."""
 FIELDS_READ_MAX: Final = 20_000
 """The maximum number of protobuf fields to parse per message. A limit is needed because parsing blocks the broker for a few microseconds
-per field. The value is twice what it takes to hold ``METRICS_READ_MAX`` metrics.
+per field. The limit is twice the number of fields needed for ``METRICS_READ_MAX`` metrics.
 """
 LABELS_READ_MAX: Final = 8
 TEXT_LENGTH_MAX: Final = 200

@@ -98,7 +98,8 @@ def decode_coordinator_record(
 
 
 def _versioned(versions: tuple[Schema, ...], data: bytes) -> Json:
-    # Decode an unknown newer version with the newest known schema. This works because new versions only append fields.
+    # If the version is newer than any known version, decode it with the newest known schema. This works because new versions only append
+    # fields.
     return decode_message(versions, data, min(leading_int16(data), len(versions) - 1), pos=2)
 
 

@@ -32,8 +32,8 @@ class KafkaRelease:
     def has_feature(self, feature: str) -> bool:
         """Whether this release advertises a feature to clients.
 
-        Features from later releases must be hidden. For example, producers that see ``transaction.version`` rely on Produce versions that
-        an older release does not support.
+        Features from later releases must be hidden. For example, if ``transaction.version`` were advertised, producers would expect Produce
+        versions that an older release does not support.
         """
         return _numbers(self.name) >= _FEATURES_SINCE.get(feature, _OTHER_FEATURES_SINCE)
 

@@ -10,8 +10,8 @@ _Result = TypeVar("_Result")
 
 
 class ReusedArray(list[_Item]):
-    """An array of nested messages that is reused in many outgoing messages. It must not be modified, because it caches both its error codes
-    and its encoded form for each version.
+    """An array of nested messages that is shared by many outgoing messages. The array caches its error codes and its encoding for each API
+    version, so it must not be modified.
     """
 
     __slots__ = ("_derived",)

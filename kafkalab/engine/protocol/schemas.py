@@ -1,5 +1,5 @@
 """The schema classes for requests and responses. Most come from the kio library. This module adds the Apache Kafka 4.4 schemas that are
-missing from kio 0.6, and the schemas of the versions that Kafka 4.0 removed.
+missing from kio 0.6. It also adds schemas for the old API versions that were removed in Kafka 4.0.
 
 The schema for a new version is derived from the previous version of the message, if there is one. The schema for a removed version is
 derived from the version that follows it. Fields that Kafka 4.4 merely renamed keep their kio names.
@@ -44,8 +44,8 @@ def _change(*appended: _Declaration, **replaced: _Declaration) -> _Change:
 
 
 def _without(*names: str) -> _Change:
-    """Return a schema transformation that removes the named fields. The resulting schema is not flexible, because none of the versions
-    removed in Kafka 4.0 were flexible.
+    """Return a function that removes the named fields from a schema. The resulting schema does not use the flexible encoding, because all
+    the API versions that Kafka 4.0 removed predate that encoding.
     """
 
     def derive(schema: Schema) -> Schema:

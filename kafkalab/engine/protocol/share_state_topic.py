@@ -1,6 +1,6 @@
 """The ``__share_group_state`` record types, which store each share group's delivery state for each partition."""
 
-# kafka_field works like dataclasses.field, and all default values passed to it are immutable.
+# RUF009 is a false positive here: kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
 
 from __future__ import annotations

@@ -51,7 +51,7 @@ class TransactionLogValue(RecordValue):
 
     @property
     def written_version(self) -> int:
-        """Return the version to write, which is 0 if the cluster uses transaction.version 0."""
+        """Return the record version to write. Clusters with transaction.version=0 use record version 0."""
         return 0 if self.is_legacy else self.VERSION
 
 

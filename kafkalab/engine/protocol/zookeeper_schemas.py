@@ -1,6 +1,6 @@
 """Schemas for the requests between the controller and brokers in ZooKeeper mode. Kafka 4 and kio no longer include these schemas.
 
-Only the latest version of each API is declared, following ``common/message`` in kafka-clients 3.9.2.
+Only the latest version of each API is declared. The declarations follow the schemas in ``common/message`` in kafka-clients 3.9.2.
 """
 
 from __future__ import annotations

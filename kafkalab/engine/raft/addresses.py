@@ -38,7 +38,7 @@ class AddressBook:
         self._history = history
         self._listener_name = listener_name
         self._bootstrap = {BOOTSTRAP_ID_FIRST - index: address for index, address in enumerate(bootstrap_servers)}
-        # The address that the leader announced; the voter set may not contain it yet.
+        # The leader's announced address. It is stored separately because the voter set may not contain it yet.
         self._announced_leader: tuple[int, Address] | None = None
         # The address of the controller that is being added as a voter.
         self._joining: dict[int, Address] = {}
@@ -48,7 +48,7 @@ class AddressBook:
         self._announced_leader = (leader_id, address)
 
     def note_joining(self, node_id: int, address: Address) -> None:
-        """Remember the address of a controller while it is being added to the voters."""
+        """Remember the address of a controller that is being added to the voter set."""
         self._joining = {node_id: address}
 
     def forget_joining(self) -> None:

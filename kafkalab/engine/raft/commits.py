@@ -1,4 +1,4 @@
-"""Delivers committed records to the Raft listener in order, exactly once, and never from within an append call.
+"""Delivers committed records to the Raft listener in order and exactly once. The listener is never called from within an append.
 
 A node that joins late or restarts may have a long log or a large snapshot to apply. Kafka does this work in a separate thread. In KafkaLab,
 the work shares the event loop with fetches, votes and heartbeats. To keep the loop responsive, each iteration delivers only a limited
@@ -24,8 +24,8 @@ RECORDS_PER_TURN_MAX: Final = 256
 in small quorums.
 """
 READ_BYTES_MAX: Final = 16_384
-"""The number of bytes to read from the log at a time when delivering committed records. A larger batch is still delivered whole, because
-batches are applied atomically.
+"""The number of bytes to read from the log at a time when delivering committed records. A batch that exceeds this size is not split,
+because batches are applied atomically.
 """
 
 

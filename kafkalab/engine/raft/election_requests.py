@@ -1,8 +1,8 @@
 """Handles Vote, BeginQuorumEpoch and EndQuorumEpoch requests from other members.
 
-A member always responds to vote requests, even if neither it nor the candidate appears in its local voter set, because that set may be out
-of date. The voters may have been changed by a record that this member has not fetched yet (KIP-853), or by a config change that takes
-effect only on restart.
+A member always responds to vote requests, even if its local voter set includes neither the member itself nor the candidate. The local set
+may be out of date. The member may not have fetched the latest voter change yet (KIP-853), or may not have restarted since the voters were
+changed in its config.
 """
 
 from __future__ import annotations

@@ -205,7 +205,7 @@ class Elections:
         if self._quorum.state is not state:
             return
         if partition.error_code != Errors.NONE or partition.leader_epoch < state.epoch:
-            # An error or a response from an older epoch does not count as a vote, so retry the request.
+            # Retry the request if the response has an error or is from an older epoch, because such a response does not count as a vote.
             self._retry(state, voter_id, attempt)
             return
         state.record(voter_id, granted=partition.vote_granted)

@@ -93,7 +93,7 @@ class Fetcher:
         logged only once.
         """
         self._silent_id = -1
-        """The id of the node that most recently failed to respond to a fetch request in time, or -1 if it has responded since."""
+        """The id of the last node on which a fetch request timed out. Reset to -1 when that node responds again."""
         self._retry = Alarm(clock)
         self._snapshots = SnapshotFetcher(
             quorum,
@@ -131,9 +131,9 @@ class Fetcher:
 
     def _send(self) -> None:
         if self._quorum.is_voter or self._can_become_voter:
-            # Flush before the next fetch, because the leader treats that fetch as an acknowledgement that the records are on disk. This
-            # also applies to observers that may become voters, because the leader can start counting a node as a voter before the node
-            # learns that it has been promoted.
+            # Flush before the next fetch, because the leader treats that fetch as confirmation that the records are on disk. Observers that
+            # may become voters must flush too. The leader can start counting such a node as a voter before the node learns of its
+            # promotion.
             self._log.flush(partial(self._handle_flushed, self._generation))
         else:
             self._send_fetch()
@@ -203,7 +203,7 @@ class Fetcher:
         address = messages.leader_address_in(response, leader.leader_id)
         self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, translatable("reported in a fetch response"), address)
         if generation != self._generation:
-            # The leader or epoch changed, so the fetch loop has already been restarted.
+            # Ignore the rest of the response. The leader or epoch changed, and that change has already restarted the fetch loop.
             return
         if partition.error_code == Errors.NONE and leader.leader_epoch == self._quorum.epoch and _has_snapshot(partition.snapshot_id):
             self._fetch_snapshot(leader.leader_id, partition.snapshot_id)
@@ -271,8 +271,8 @@ class Fetcher:
         return True
 
     def _check_contiguous(self, data: bytes) -> None:
-        """Check that the fetched batches have consecutive offsets and that their epochs do not decrease. The metadata log is not compacted,
-        so offsets are never skipped.
+        """Check that the fetched batches have consecutive offsets and that their epochs do not decrease. An offset gap is always an error,
+        because the metadata log is not compacted.
 
         :raises ApiError: if offsets are skipped, or the records are already in the log.
         """

@@ -29,8 +29,8 @@ if TYPE_CHECKING:
     )
 
 CHECK_QUORUM_FACTOR: Final = 1.5
-"""How long a leader can go without fetches from a majority of voters before it resigns, as a multiple of the fetch timeout. Kafka uses the
-same value.
+"""The check quorum timeout, as a multiple of the fetch timeout. A leader resigns unless a majority of voters fetch within that time. Kafka
+uses the same value.
 """
 RETRY_BACKOFF_MAX_MS: Final = 250.0
 
@@ -85,8 +85,8 @@ class LeaderDuties:
             self._announce(state, voter_id)
         if state.voters:
             self._schedule_announcements(state)
-            # Run the quorum check later, because its deadline may already have passed if the quorum-state file was slow to write. Checking
-            # now could make this node resign while the caller still treats it as the leader.
+            # Schedule the quorum check instead of running it now. If writing the quorum-state file was slow, the check's deadline may
+            # already have passed. An immediate check could then make this node resign while the caller still treats it as the leader.
             self._checking = self._clock.call_later(0, lambda: self._check_quorum(state))
 
     def _schedule_announcements(self, state: LeaderState) -> None:

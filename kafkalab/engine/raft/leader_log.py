@@ -67,8 +67,8 @@ class LeaderLog:
             self._history.catch_up(self._log)
         else:
             self._history.skip_to(self._log.log_end_offset)
-        # Complete the waiting fetches now, so that the followers write while the leader flushes. This is safe because the leader counts
-        # toward the majority only after its flush completes.
+        # Complete the waiting fetches now, so that the followers can write the records while the leader is still flushing them. This is
+        # safe because the leader counts toward the majority only after its flush completes.
         self._fetch_server.release()
         self._log.flush(partial(self._handle_flushed, state, self._log.log_end_offset))
         self._reporter.level_changed()

@@ -34,8 +34,8 @@ _EXPECTED: Final = frozenset({Errors.NONE, Errors.REQUEST_TIMED_OUT, Errors.DUPL
 
 
 class Membership:
-    """Periodically checks that this node's entry in the voter set is up to date. The check repeats at an interval equal to the fetch
-    timeout, for as long as the node follows the same leader.
+    """Periodically checks that this node's entry in the voter set is up to date. The interval between checks is the fetch timeout. The
+    checks continue for as long as the node follows the same leader.
     """
 
     def __init__(

@@ -110,7 +110,8 @@ class RaftNode:
         :param on_fatal: called with the reason after a fatal error, such as a disk failure, has stopped the member.
         :param endpoints: this member's listener endpoints, keyed by listener name. Required for a dynamic quorum.
         :param bootstrap_servers: the nodes to contact in order to discover the leader. Defaults to the voters.
-        :param can_become_voter: true for controllers, which can be added as voters at any time, or join automatically if so configured.
+        :param can_become_voter: true for controllers. A controller can be added as a voter at any time, and can also be configured to join
+            the voter set automatically.
         """
         assert voters or bootstrap_servers, "a member needs voters or bootstrap servers"
         key = VoterKey.of(node_id, directory_id)
@@ -411,8 +412,9 @@ class RaftNode:
             self._membership.begin(state)
         elif isinstance(state, UnattachedState):
             if not self._quorum.can_start_election or self._history.kraft_version > 0:
-                # This member may never win an election, so also try to discover the leader by sending fetches. For example, all known
-                # voters may have changed address, or this member may not know that it has been removed from the voter set.
+                # Also send fetches to discover the leader, because this member might never be able to win an election. For example, the
+                # addresses of all known voters may have changed, or this member may have been removed from the voter set without knowing
+                # it.
                 self._fetcher.restart()
         elif isinstance(state, ResignedState):
             self._duties.announce_resignation(state)

@@ -4,7 +4,7 @@ Invariants:
 
 * A state transition is persisted before it takes effect. Otherwise a member could forget its vote after a restart, which could lead to two
   leaders.
-* Epochs never decrease. Within an epoch, neither the vote nor a known leader ever changes.
+* Epochs never decrease. Once a member has voted or learned who the leader is, that vote or leader stays fixed for the rest of the epoch.
 * The high watermark never decreases.
 
 Callbacks handle the side effects of a transition, such as requests and timers.
@@ -42,7 +42,7 @@ log = logging.getLogger(__name__)
 
 
 class QuorumState:
-    """The Raft state machine. All other components read it and request transitions through it."""
+    """The Raft state machine. The other Raft components use it to read the current state and to request transitions."""
 
     def __init__(
         self,
@@ -118,8 +118,9 @@ class QuorumState:
         """Whether this member may start an election. Voters can always do so. A removed voter can also start an election until its removal
         is known to be committed.
 
-        A removed voter may be the only member that can win an election. Members that have not received the removal record may still need
-        its vote, but it will not vote for them because their logs are shorter than its own (Raft thesis, 4.2.2).
+        A removed voter may be the only member that can win an election. Other members may not have received the removal record yet, so they
+        may still need that voter for a majority. However, it will not vote for them, because their logs are shorter than its own (Raft
+        thesis, 4.2.2).
         """
         return self._history.may_be_voter(self.local_key, self.high_watermark)
 

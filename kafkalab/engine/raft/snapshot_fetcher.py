@@ -33,7 +33,7 @@ log = logging.getLogger(__name__)
 ATTEMPTS_PER_CHUNK: Final = 5
 CHECKED_PER_TURN_MAX: Final = 1_024
 """The number of snapshot records to verify per event loop iteration. Batches are not split, so the limit can be exceeded. The limit is
-relatively high because a record can be verified in a tenth of the time needed to apply it.
+relatively high because verifying a record is ten times faster than applying it.
 """
 
 

@@ -59,8 +59,8 @@ class SnapshottedLog:
                 return
 
     def _check_can_start_without(self, snapshots: SnapshotStore, latest: SnapshotId, corrupt: CorruptMetadataSnapshot) -> None:
-        """Raise an error if the node cannot start without the corrupt snapshot. In that case the file is left in place for an operator to
-        examine.
+        """Check that the node can start without the corrupt snapshot. If it cannot, raise an error and leave the file in place for an
+        operator to examine.
         """
         start_offset = self._log.log_start_offset
         if start_offset > 0 and not any(other.end_offset >= start_offset for other in snapshots.ids if other != latest):

@@ -52,7 +52,9 @@ OBSERVER_STATES: Final = frozenset({RaftState.UNATTACHED, RaftState.FOLLOWER})
 
 
 def leader_request_error(state: State, epoch: int, *, is_serving: bool) -> Errors:
-    """Return the error for a request addressed to the leader of ``epoch``, or NONE if this member can serve the request."""
+    """Check whether this member can serve a request that was sent to the leader of ``epoch``. Return NONE if it can, and an error code
+    otherwise.
+    """
     if epoch < state.epoch:
         return Errors.FENCED_LEADER_EPOCH
     if epoch > state.epoch:
@@ -143,7 +145,8 @@ class ProspectiveState(State):
         self.deadline_ms = deadline_ms
         self.retries = retries
         """The number of elections this member has lost since it last had a known leader."""
-        # A removed voter can start elections until it learns that its removal has been committed, but its own vote does not count.
+        # The member's own vote counts only if it is still a voter. A removed voter can keep starting elections until it learns that the
+        # removal has been committed.
         self.granted = {local_key.id} & voters
         self.rejected: set[int] = set()
 
@@ -176,7 +179,7 @@ class ProspectiveState(State):
 
 
 class CandidateState(State):
-    """The state in which a member collects votes for one epoch, until a majority has granted or rejected its vote request."""
+    """The candidate state. The member collects votes for one epoch until a majority has granted or rejected its request."""
 
     __slots__ = ("cause", "deadline_ms", "granted", "is_backing_off", "rejected", "retries", "unreachable", "voters")
     kind = RaftState.CANDIDATE
@@ -199,14 +202,15 @@ class CandidateState(State):
         self.cause = cause
         """Why the election was started."""
         self.is_backing_off = False
-        # A removed voter can start elections until it learns that its removal has been committed, but its own vote does not count.
+        # The member's own vote counts only if it is still a voter. A removed voter can keep starting elections until it learns that the
+        # removal has been committed.
         self.granted = {local_key.id} & voters
         self.rejected: set[int] = set()
         self.unreachable: set[int] = set()
         """Voters that did not respond to the last request. They may still respond to a retry."""
 
     def record(self, voter_id: int, *, granted: bool) -> None:
-        """Record a voter's response. Votes are binding, so a second response must match the first."""
+        """Record a voter's response. A voter cannot change its vote, so a second response must match the first."""
         assert voter_id in self.voters, "votes come from voters only"
         self.unreachable.discard(voter_id)
         if voter_id in self.granted or voter_id in self.rejected:

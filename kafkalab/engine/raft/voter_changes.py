@@ -1,8 +1,8 @@
 """Changes the voter set on the leader, one voter at a time (KIP-853).
 
-A voter change takes effect as soon as its record is appended to the leader's log, but the response is not sent until the record is
-committed. A new leader rejects changes until it has committed a record in its own epoch, because until then a change made by the previous
-leader might still be committed.
+A voter change takes effect as soon as its record is appended to the leader's log. The response is sent later, when the record is committed.
+A new leader rejects changes until it has committed a record in its own epoch. Before that point, a pending change from the previous leader
+could still become committed.
 
 While kraft.version is 0, the voters are static. The leader keeps their endpoints and directory ids in memory, because it needs them to
 upgrade kraft.version.
@@ -115,8 +115,8 @@ class VoterChanges:
             self._finish(Errors.NONE, None)
         offset = self._history.voters_offset
         if offset is not None and offset < high_watermark and not self._history.voters.is_voter(self._local.key):
-            # The leader's own removal from the voter set is now committed, so resign. This must happen after the response to the pending
-            # request is sent.
+            # The change that removes this leader from the voter set is now committed, so resign. The response to the pending request must
+            # be sent first.
             self._quorum.resign(translatable("this node was removed from the voter set"))
 
     def controls_of_new_leader(self) -> list[tuple[ControlType, bytes]]:
@@ -324,8 +324,8 @@ class VoterChanges:
 
     @property
     def _has_committed(self) -> bool:
-        """Whether a record from the current epoch has been committed. Until then, a voter change made by the previous leader could still be
-        committed.
+        """Whether a record from the current epoch has been committed. Until that happens, a pending voter change from the previous leader
+        could still be committed.
         """
         state = self._quorum.state
         return isinstance(state, LeaderState) and self._quorum.high_watermark > state.epoch_start_offset

@@ -181,8 +181,8 @@ class VoterHistory:
         """Read batches that were just appended to the log."""
         has_news = self._read(data)
         if self.next_offset != log.log_end_offset:
-            # Reading ``data`` did not bring the history in line with the log end offset, so read from the log itself. Either part of
-            # ``data`` was not appended, or some earlier records have not been read yet.
+            # ``data`` does not match what was added to the log. Either only part of it was appended, or some earlier records have not been
+            # read yet. Catch up by reading from the log itself.
             self._read_to_end(log)
             has_news = True
         if has_news:

@@ -29,7 +29,7 @@ value and header count.
 """
 
 STREAMED_RECORDS_MAX: Final = 10_000_000
-"""The maximum number of records in a batch that is too large to decompress all at once. Validating this many records can block other
+"""The record limit for batches that are too large to decompress in one piece. Even at this limit, validating a batch can block other
 clients for seconds.
 """
 HEADERS_MAX: Final = 1_000_000
@@ -48,7 +48,9 @@ _HIGH_WEIGHT: Final = tuple(-64 if byte & 1 else 64 for byte in range(256))
 """Maps the first byte of a zigzag varint to the multiplier for its second byte. The first byte determines the sign."""
 _DELTA_MIN: Final = -(2**63)
 _NOT_HIGHER: Final = {delta: bytes(byte for byte in range(128) if (byte >> 1) ^ -(byte & 1) <= delta) for delta in range(-64, 64)}
-"""Maps each timestamp delta that fits in a one-byte varint to the encodings of all such deltas that are less than or equal to it."""
+"""A lookup table for timestamp deltas that fit in a one-byte varint. For each delta, it lists the byte values that encode an equal or
+smaller delta.
+"""
 _CONTINUED: Final = bytes(range(0x80, 0x100))
 """The byte values that have the varint continuation bit set."""
 _CONTINUED_NON_NEGATIVE: Final = bytes(range(0x80, 0x100, 2))
@@ -220,8 +222,8 @@ def _largest_delta(data: bytes, first: int, step: int, count: int, largest: int)
             deltas = (read_varint(data, position, VARLONG_BYTES_MAX)[0] for position in range(first, first + step * count, step))
             found = max(deltas)
         return max(largest, found)
-    # Every timestamp delta fits in one byte. This is common, because a batch's records are usually produced within milliseconds of each
-    # other.
+    # In this case, every timestamp delta fits in one byte. This is common, because the records in a batch are usually produced within
+    # milliseconds of each other.
     higher = column.translate(None, _NOT_HIGHER[min(max(largest, -64), 63)]) if largest >= -64 else column
     return max((byte >> 1) ^ -(byte & 1) for byte in set(higher)) if higher else largest
 

@@ -149,8 +149,8 @@ def decompress(codec: int, data: bytes | memoryview, *, bytes_max: int | None = 
 def decompressed_pieces(codec: int, data: bytes | memoryview) -> Iterator[bytes]:
     """Like :func:`decompress`, but yield the result in pieces to keep memory use low.
 
-    :raises LargeRecords: when the result exceeds :data:`STREAMED_BYTES_MAX`, or contains a Snappy block (which cannot be split) that
-        exceeds :data:`DECOMPRESSED_BYTES_MAX`.
+    :raises LargeRecords: when the result exceeds :data:`STREAMED_BYTES_MAX`, or when a single Snappy block exceeds
+        :data:`DECOMPRESSED_BYTES_MAX`. A Snappy block cannot be decompressed in parts.
     :raises ApiError: INVALID_RECORD when the data is corrupt.
     """
     total = 0
@@ -198,8 +198,8 @@ class _SizeLimitExceeded(Exception):
 
 
 def _decompress_into(decompress_into: Callable[[Any, bytearray], int], data: bytes | memoryview, budget: int) -> bytes:
-    # Start with an estimate of the decompressed size, which is nearly always large enough. Starting small avoids allocating a maximum-size
-    # buffer for corrupt data.
+    # Start with a buffer of the estimated decompressed size, which is nearly always enough. This avoids allocating a maximum-size buffer
+    # for data that turns out to be corrupt.
     guess = max(_GUESS_BYTES_MIN, 16 * len(data))
     while True:
         output = bytearray(min(guess, budget))

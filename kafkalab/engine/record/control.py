@@ -23,7 +23,7 @@ _MARKER: Final = struct.Struct(">hi")
 
 
 class ControlType(IntEnum):
-    """The type of a control record, in the second field of its key."""
+    """The type of a control record. It is stored in the second field of the record's key."""
 
     ABORT = 0
     COMMIT = 1

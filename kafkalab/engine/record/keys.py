@@ -1,8 +1,8 @@
 """Extracts record keys for compaction without creating record objects.
 
-Records from one producer usually have the same size and layout. This module detects a run of such records by comparing the bytes at the
-same position in each record, and then extracts all their keys in a single call. Other records are parsed one at a time, and only their
-length and key are read.
+Records from one producer usually have the same size and layout. This module detects consecutive records with the same layout by comparing
+the bytes at the same position in each record. It then extracts all their keys in a single call. Other records are parsed one at a time, and
+only their length and key are read.
 
 Batches in the log were validated when they were appended, but a malformed batch still raises an error.
 """
@@ -52,7 +52,7 @@ class Stretch(NamedTuple):
     """The position of each record in the batch's payload; a record ends where the next one starts."""
     end: int
     has_value: Sequence[bool] | bool
-    """Whether each record has a value, or a single bool that applies to all records."""
+    """Indicates which records have a value. This is either one flag per record, or a single bool that applies to all records."""
 
 
 def iter_stretches(data: bytes, record_count: int, at: int = 0, end: int | None = None) -> Iterator[Stretch]:
@@ -74,8 +74,8 @@ def iter_stretches(data: bytes, record_count: int, at: int = 0, end: int | None 
                 at = run.end
                 walk = _WALK_RECORDS_MIN
                 continue
-        # The next records do not form a run of equal-sized records, so parse them one at a time. Back off after each failed attempt to find
-        # a run, by parsing more records before trying again.
+        # The next records vary in size, so parse them one at a time. Each time the fast path for equal-sized records fails, parse more
+        # records this way before trying it again.
         stretch = _walk(data, at, min(left, walk))
         yield stretch
         left -= len(stretch.keys)
@@ -155,7 +155,7 @@ def _find_run(data: bytes, start: int, data_end: int, limit: int) -> Stretch | N
     last_delta, _ = read_varint(data, offset_at + step * (count - 1))
     deltas: Sequence[int]
     if last_delta - first_delta == count - 1:
-        # The offset range matches the record count, and offsets are strictly increasing, so they must be consecutive.
+        # The offsets must be consecutive, because they are strictly increasing and the size of their range equals the record count.
         deltas = range(first_delta, last_delta + 1)
     else:
         deltas = [read_varint(data, position)[0] for position in range(offset_at, stop, step)]
@@ -223,7 +223,7 @@ def _walk(data: bytes, at: int, count: int) -> Stretch:
 def _offset_deltas(data: bytes, starts: Sequence[int]) -> Sequence[int]:
     first, last = _offset_delta(data, starts[0]), _offset_delta(data, starts[-1])
     if last - first == len(starts) - 1:
-        # The offset range matches the record count, and offsets are strictly increasing, so they must be consecutive.
+        # The offsets must be consecutive, because they are strictly increasing and the size of their range equals the record count.
         return range(first, last + 1)
     return [_offset_delta(data, start) for start in starts]
 

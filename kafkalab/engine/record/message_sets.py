@@ -1,4 +1,4 @@
-"""Converts between record batches and the message sets of message formats 0 and 1, which clients used before Kafka 0.11.
+"""Converts between record batches and legacy message sets (message formats 0 and 1). Clients used message sets before Kafka 0.11.
 
 Logs contain only record batches (format 2). Message sets appear only in Produce requests before version 3 and in Fetch responses before
 version 4.
@@ -38,8 +38,8 @@ MAGIC_AT: Final = 16
 """The position of the format version, which is the same in a message and in a record batch."""
 CONVERTED_BYTES_MAX: Final = 64 * 1024 * 1024
 CONVERTED_RECORDS_MAX: Final = 250_000
-"""The default limits on how many bytes may be decompressed, and how many records processed, when converting between message formats. A
-conversion that reaches these limits blocks the broker for a few seconds.
+"""The default limits for a message format conversion: the number of bytes decompressed and the number of records processed. A conversion of
+this size blocks the broker for a few seconds.
 """
 
 _PREFIX: Final = struct.Struct(">qiI")
@@ -54,7 +54,9 @@ _LZ4_CONTENT_SIZE_BIT: Final = 0x08
 
 
 class ConversionBudget:
-    """Limits the memory and CPU time that conversions use. A few kilobytes of compressed data can contain millions of records."""
+    """Limits the memory and CPU time spent on message format conversion. A limit is needed because a few kilobytes of compressed data can
+    contain millions of records.
+    """
 
     def __init__(self, bytes_max: int = CONVERTED_BYTES_MAX, records_max: int = CONVERTED_RECORDS_MAX) -> None:
         self.bytes_left = bytes_max
@@ -82,7 +84,7 @@ class ConversionBudget:
 
 
 class OldMessage(NamedTuple):
-    """A message in format 0 or 1, with its byte range in the message set."""
+    """A format 0 or format 1 message, together with the byte range that it occupies in the message set."""
 
     start: int
     end: int

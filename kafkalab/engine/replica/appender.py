@@ -132,8 +132,8 @@ class ReplicaAppender:
                 waiting.append((partition, result))
             elif partition.first_write_pending and acks and client_id is not None:
                 partition.acknowledge_first_write(info.first_offset, client_id, application)
-        # Wake the delayed fetches only after every partition in this request has been appended to, so that a follower receives all the new
-        # records in a single response.
+        # Finish appending to all partitions in this request before waking the delayed fetches. A follower then receives all the new records
+        # in a single response.
         for fetch in to_wake:
             fetch.wake()
         if self._append_gate:

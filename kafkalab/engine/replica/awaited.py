@@ -1,8 +1,8 @@
 """Helps followers start fetching quickly when this broker becomes the leader of new partitions.
 
-A follower may already have a fetch request waiting on this broker. It cannot ask for the new partitions until that fetch completes, so the
-broker responds immediately. The broker also shortens the maximum wait time for the follower's subsequent fetches, until the follower has
-requested all the new partitions or one second has passed.
+A follower may already have a fetch request waiting on this broker. The follower cannot ask for the new partitions until that fetch
+completes, so the broker completes it immediately. The follower's next fetches also get a shorter maximum wait time. This continues until
+the follower has requested all the new partitions, or for at most one second.
 """
 
 from __future__ import annotations
@@ -15,14 +15,14 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.partition import HostedPartition
 
 WAIT_MS: Final = 20.0
-"""The maximum time to delay a follower's fetch after this broker becomes the leader for new partitions. The limit applies until the
-follower has requested all of those partitions.
+"""After this broker becomes the leader for new partitions, a follower's fetches wait at most this long. The limit applies until the
+follower has requested all of the new partitions.
 """
 AWAITED_MAX_MS: Final = 1_000.0
 
 
 class AwaitedFollowers:
-    """Tracks, for each follower, the partitions that it has not yet fetched in the current leader epoch."""
+    """For each follower, tracks the partitions that the follower has not yet fetched in the current leader epoch."""
 
     __slots__ = ("_awaited", "_clock")
 
@@ -54,7 +54,9 @@ class AwaitedFollowers:
                 del self._awaited[broker_id]
 
     def wait_ms(self, broker_id: int, wanted_ms: float) -> float:
-        """Return how long to actually delay a follower's fetch, given that it requested a maximum wait time of ``wanted_ms``."""
+        """Return how long a follower's fetch may wait for data. This can be less than ``wanted_ms``, the maximum wait time in the
+        request.
+        """
         awaited = self._awaited.get(broker_id) if self._awaited else None
         if awaited is None:
             return wanted_ms

@@ -182,7 +182,7 @@ class FetchWaiters:
     def wake_consumers(self, high_watermark: int, log: Log) -> None:
         """Wake the consumer fetches after the high watermark advances.
 
-        The last stable offset advances too, unless an open transaction holds it back.
+        The last stable offset advances with the high watermark, unless an open transaction holds it back.
         """
         for fetch, item in list(self.consumers.items()):
             if item.fetch_offset < high_watermark and not (
@@ -191,14 +191,14 @@ class FetchWaiters:
                 fetch.wake()
 
     def complete_followers(self) -> None:
-        """Respond to the delayed follower fetches now, even if there are no new records. This tells followers about other changes, such as
-        a new log start offset.
+        """Respond to the delayed follower fetches now, even if there are no new records. The responses tell the followers about changes
+        such as a new log start offset.
         """
         for fetch in (*self.followers, *self.mark_dirty()):
             fetch.complete()
 
     def complete(self) -> None:
-        """Complete all fetches, because the partition's leader, leader epoch or log has changed."""
+        """Complete all waiting fetches. Called when the partition's leader, leader epoch or log has changed."""
         for fetch in (*self.followers, *self.mark_dirty(), *self.consumers):
             fetch.complete()
 

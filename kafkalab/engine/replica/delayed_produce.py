@@ -92,7 +92,7 @@ class DelayedProduce:
             self.respond(self.results)
 
     def expire(self) -> None:
-        """Set a timeout error for each partition that is still waiting. Its records may still be committed later."""
+        """Set a timeout error for each partition that is still waiting. The records may still be committed after the timeout."""
         self.timer = None
         if self.remaining == 0:
             return

@@ -187,8 +187,8 @@ class FetchContext:
                 if dirty is not None and item.is_seen and not item.pending:
                     dirty.pop(item, None)
                 continue
-            # If a partition's response has an error or a diverging epoch, the fetcher ignores its other fields. Send those fields again in
-            # the next response.
+            # If a partition's response has an error or a diverging epoch, the fetcher ignores the rest of that response. The high watermark
+            # must then be sent again next time.
             item.sent_high_watermark = -1 if failed or "diverging_epoch" in result else high_watermark
             item.sent_log_start_offset = log_start_offset
             if has_records:

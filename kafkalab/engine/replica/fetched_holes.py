@@ -1,5 +1,5 @@
-"""Finds gaps in a fetched offset range, meaning offsets for which the consumer receives no record. The ledger, which tracks record
-delivery, needs these gaps to count the records in a range.
+"""Finds gaps in a fetched offset range. A gap is a run of offsets for which the consumer receives no records. The ledger needs to know
+about the gaps in order to count the delivered records.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import FetchResponse
 
 STEPS_MAX: Final = 5_000
-"""The limit on the work done by one :class:`HoleFinder`, measured in steps. A step is the cost of reading one batch header, 4 records or 4
-KiB of data, and blocks the node for about two microseconds.
+"""The maximum number of steps that one :class:`HoleFinder` may take. Reading one batch header, 4 records or 4 KiB of data counts as one
+step. Each step blocks the node for about two microseconds.
 """
 _RECORDS_PER_STEP: Final = 4
 _STEP_BYTES: Final = 4_096

@@ -5,9 +5,9 @@ end offset and last fetched epoch. If the logs diverge, the leader returns the d
 again (KIP-320, KIP-595). The next request is sent as soon as a response is processed. The leader holds that request until there is new
 data.
 
-A partition with an error is retried separately, without delaying the other partitions. If the error was caused by stale metadata, the
-backoff starts small and then grows, because new metadata usually arrives within milliseconds. If the leader returns an invalid response for
-a partition, retrying would not help, so the partition is not fetched again until its leader epoch changes.
+If a partition has an error, it is retried separately, so that it does not delay the other partitions. For errors caused by stale metadata,
+the initial backoff is short, because new metadata usually arrives within milliseconds. The backoff then grows. Retrying does not help if
+the leader's response for a partition is invalid, so that partition is not fetched again until its leader epoch changes.
 """
 
 from __future__ import annotations
@@ -149,7 +149,7 @@ class ReplicaFetcher:
             old.timer.cancel()
         self._copies[key] = _PartitionFetchState(partition)
         self._session.add(key)
-        # The remote broker is a leader according to the new metadata, so it is probably reachable again. Cancel the retry backoff.
+        # The new metadata lists the remote broker as a leader, so that broker is probably reachable again. Cancel the retry backoff.
         self._retry.cancel()
         if not self._is_in_flight and not self._start.is_set:
             # Wait until the next event loop iteration, so that all partitions from the same metadata update are sent in one request.
@@ -191,7 +191,7 @@ class ReplicaFetcher:
     # --- requests ------------------------------------------------------------------------------
 
     def _restart_session(self, session_id: int) -> None:
-        """Start a new fetch session with the next request, and close the old session identified by ``session_id``."""
+        """Make the next fetch request close the session identified by ``session_id`` and start a new session."""
         for copy in self._copies.values():
             copy.is_requested = False
         self._session.restart(session_id, (key for key, copy in self._copies.items() if not copy.is_delayed))
@@ -286,7 +286,7 @@ class ReplicaFetcher:
                 copy = copies.get(key)
                 if was_full:
                     answered.add(key)
-                # Skip partitions that were removed from this fetcher, or added again, after the request was sent.
+                # Skip a partition if it was removed from this fetcher or re-added while the request was in flight.
                 if copy is not None and copy.is_requested and not copy.is_delayed:
                     self._process(key, copy, data)
         if response.session_id == NO_SESSION:

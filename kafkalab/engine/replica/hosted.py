@@ -85,9 +85,8 @@ class HostedReplicas:
         on_became_leader: Callable[[Collection[HostedPartition]], None],
     ) -> None:
         """:param host: the broker services passed to each partition.
-        :param is_caught_up: returns whether a metadata image is recent enough to include the registration that this broker sent when it
-            last started.
-        :param on_became_leader: called with the partitions that this broker leads in a new leader epoch.
+        :param is_caught_up: returns whether a metadata image already contains this broker's registration from its latest startup.
+        :param on_became_leader: called with the partitions for which this broker has just started a new leader epoch.
         """
         self.node_id = node_id
         self._host = host
@@ -521,7 +520,7 @@ class HostedReplicas:
             raise ApiError(Errors.INVALID_TOPIC_EXCEPTION, "The topic name is too long.")
         partition = self.partitions.get(key)
         if partition is None:
-            # If the partition is later assigned to this broker, its replica is created in this directory.
+            # Remember the directory, so that the replica is created there if the partition is later assigned to this broker.
             directories.preferred[tp] = path
             missing = self.missing_partition_error(key)
             raise ApiError(Errors.REPLICA_NOT_AVAILABLE if missing is Errors.NOT_LEADER_OR_FOLLOWER else missing)

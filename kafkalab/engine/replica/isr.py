@@ -69,8 +69,8 @@ class Isr:
         """Apply an ISR that the controller has committed."""
         for broker_id in self.committed:
             if broker_id not in isr and (removed := self.remotes.get(broker_id)) is not None:
-                # When a replica is removed from the ISR, ignore it until it fetches again, so that it does not hold back the high
-                # watermark. Its disk may have failed even though its broker is still up.
+                # Ignore a replica that was removed from the ISR until it fetches again. Otherwise, a replica with a failed disk could hold
+                # back the high watermark, because its broker is still up.
                 removed.broker_epoch = NEVER_FETCHED
         self.committed = isr
         self.pending = None
@@ -84,7 +84,7 @@ class Isr:
     def may_join(self, replica: RemoteReplica, required_offset: int, log_end_offset: int, now_ms: float) -> bool:
         """Whether the leader can propose adding a replica to the ISR.
 
-        :param required_offset: the offset that the replica must have reached. It is no lower than either the high watermark or the start
+        :param required_offset: the offset that the replica must have reached. It is at least the high watermark, and at least the start
             offset of the leader epoch.
         """
         if (

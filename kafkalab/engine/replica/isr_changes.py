@@ -29,7 +29,8 @@ REQUEST_TIMEOUT_MS: Final = 10_000.0
 
 # These errors mean that the controller has not applied the change and never will.
 _REFUSED: Final = frozenset({Errors.OPERATION_NOT_ATTEMPTED, Errors.INELIGIBLE_REPLICA})
-# These errors mean that the leader's metadata is stale. The ISR change stays pending until the next metadata update shows its outcome.
+# These errors mean that the leader's metadata is stale. Leave the ISR change pending. The next metadata update will show whether the change
+# was applied.
 _SETTLED_BY_METADATA: Final = frozenset(
     {
         Errors.UNKNOWN_TOPIC_OR_PARTITION,

@@ -1,4 +1,4 @@
-"""When a client contacts the wrong broker, this module adds the partition's current leader to the response as a hint (KIP-951)."""
+"""Adds the partition's current leader to a response, as a hint for a client that contacted the wrong broker (KIP-951)."""
 
 from __future__ import annotations
 

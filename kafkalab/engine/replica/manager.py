@@ -68,8 +68,8 @@ class ReplicaManager:
         is_caught_up: Callable[[MetadataImage], bool] = lambda image: True,
         directory_reports: DirectoryReports | None = None,
     ) -> None:
-        """:param is_caught_up: returns whether a metadata image is recent enough to include the registration that this broker sent when it
-            last started. Older images are out of date, so the broker never leads, replicates or deletes a partition based on them.
+        """:param is_caught_up: checks whether a metadata image includes the registration from this broker's latest startup. An image
+            without that registration is out of date, so the broker does not use it to decide which partitions to lead, replicate or delete.
         :param directory_reports: if given, replica directory assignments are sent to this object rather than to the controller.
         """
         self.node_id = node_id
@@ -263,8 +263,8 @@ class ReplicaManager:
         self._awaited.arrived(broker_id, partition)
 
     def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
-        """Called after a follower's log was truncated, because it had diverged from the leader's log or its fetch offset was out of
-        range.
+        """Called after a follower truncates its log. A follower does this when its log has diverged from the leader's log, or when its
+        fetch offset is out of range.
         """
         topic, index = partition.topic_partition
         self._levels.outlines.truncated(partition.log, from_offset, self._clock.wall_ms())

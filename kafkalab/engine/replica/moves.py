@@ -156,8 +156,7 @@ class LogDirMoves:
         """Copy the next chunk of records to the future replica. Return False if there is nothing left to copy."""
         position = copy.log_end_offset
         if position < replica.log_start_offset:
-            # All records copied so far have since been deleted from the source replica, so restart the copy at the source's log start
-            # offset.
+            # The source replica has already deleted all the records that we have copied. Restart the copy at the source's log start offset.
             copy.truncate_fully_and_start_at(replica.log_start_offset)
             position = copy.log_end_offset
         if position >= replica.log_end_offset:
@@ -165,8 +164,8 @@ class LogDirMoves:
         batches = replica.read(position, SLICE_BYTES)
         base_offset = read_header(batches).base_offset
         if base_offset < position and copy.log_start_offset == position:
-            # Records were deleted up to an offset in the middle of a batch. A batch cannot be split when it is copied, so restart the copy
-            # at the batch's base offset.
+            # The log now starts in the middle of a batch, because the earlier records were deleted. Batches can only be copied whole, so
+            # restart the copy at the batch's base offset.
             copy.truncate_fully_and_start_at(base_offset)
         copy.append_as_follower(batches)
         self._quota.record(len(batches))

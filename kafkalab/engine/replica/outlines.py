@@ -86,9 +86,11 @@ class ReplicaOutlines:
         self._sink.level(OutlineKey(self._node_id, *tp), None)
 
     def _is_plain_and_unchanged(self, log: Log) -> bool:
-        """Whether the log is not compacted, has no transactions, and still matches the summary that was last sent to telemetry.
+        """Whether the log still matches the summary last reported in telemetry. Always False for a log that is compacted or has
+        transactions.
 
-        This fast path applies to most busy logs. New leader epochs are reported separately by :meth:`report_epochs`.
+        This is true for most busy logs, so they take the fast path. New leader epochs need no check here, because :meth:`report_epochs`
+        reports them.
         """
         told = self._told.get(log.topic_partition, NO_OUTLINE)
         return (

@@ -119,8 +119,8 @@ class HostedPartition:
         is_new_epoch = registration.leader_epoch > self.leader_epoch
         was_leader = self.is_leader
         if was_leader and not is_new_epoch and registration.partition_epoch <= self.partition_epoch:
-            # This broker proposed the ISR change, and already applied it when the controller responded. However, the response does not
-            # include the replica list, which still needs updating if the change completed a reassignment.
+            # This broker proposed the ISR change and applied it when the controller responded. The response does not include the replica
+            # list, so that list must still be updated if the change completed a reassignment.
             if registration.partition_epoch == self.partition_epoch and registration.replicas != self.replicas:
                 self._assign(registration.replicas)
                 self.isr.assign(registration.replicas)
@@ -185,8 +185,7 @@ class HostedPartition:
 
     def _commit_isr(self, isr: tuple[int, ...]) -> None:
         self.isr.commit(isr)
-        # A follower cannot join the ISR while another ISR change is in flight. Make sure that each follower is checked again on its next
-        # fetch.
+        # Recheck each follower on its next fetch, because no follower could join the ISR while this change was in flight.
         self.fetches.mark_dirty()
 
     def _propose_isr(self, isr: tuple[int, ...], joining: int | None) -> None:
@@ -359,7 +358,7 @@ class HostedPartition:
             )
 
     def check_readable(self, current_leader_epoch: int, *, needs_leader: bool) -> None:
-        """Reject a read if it has the wrong leader epoch, or if it requires the leader and this replica is a follower.
+        """Reject a read that has the wrong leader epoch. On a follower, also reject reads that only the leader may serve.
 
         :raises ApiError: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or NOT_LEADER_OR_FOLLOWER.
         """

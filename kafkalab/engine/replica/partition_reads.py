@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 
-# The possible results of checking whether a partition has anything to return to a fetch.
+# Result codes that indicate whether a partition has anything to include in a fetch response.
 NOTHING_NEW: Final = 0
 HAS_DATA: Final = 1
 MUST_RESPOND: Final = 2
@@ -133,7 +133,7 @@ def read(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, max
     if fetch.read_committed:
         bound = last_stable_offset
     log_start_offset = log.log_start_offset
-    # An offset below the log start is out of range, whether the logs diverge or not.
+    # Skip the divergence check for an offset below the log start offset. Such an offset is out of range either way.
     may_diverge = item.last_fetched_epoch >= 0 and offset >= log_start_offset
     if may_diverge and (item.last_fetched_epoch != log.latest_epoch or offset > log_end):
         diverging = diverging_epoch(partition, item)

@@ -30,7 +30,7 @@ class ReplicaReader:
         """The delayed fetches, keyed by replica id (-1 for consumers)."""
 
     def fetch(self, fetch: FetchOperation) -> None:
-        """Respond to a fetch immediately, when enough data arrives, or at its deadline.
+        """Handle a fetch. Respond immediately if possible. Otherwise, wait until enough data arrives or the fetch times out.
 
         If a consumer requests both known and unknown topics, the errors for the unknown topics do not trigger an immediate response. This
         matches Kafka, and keeps the consumer from retrying in a tight loop. Followers do not have this problem, because they wait before
@@ -43,8 +43,7 @@ class ReplicaReader:
         if fetch.is_follower:
             now_ms = self._clock.now_ms()
             for item in fetch.items:
-                # If this entry already has an error, do not look up its partition. The topic name may have been reused by a different
-                # topic.
+                # If this fetch item already has an error, do not look up its partition. The topic name may now belong to a different topic.
                 partition = None if item.error else partitions.get(item.key)
                 found = MUST_RESPOND if partition is None else note_follower_fetch(partition, fetch, item, now_ms)
                 if found:
@@ -125,8 +124,8 @@ class ReplicaReader:
             fetch.timer = None
 
     def became_leader(self, partitions: Collection[HostedPartition]) -> None:
-        """Called when this broker becomes the leader of new partitions. Delayed follower fetches that do not include those partitions are
-        completed early.
+        """Called when this broker becomes the leader of new partitions. Completes any waiting follower fetches that do not include these
+        partitions, so that the followers can request them sooner.
         """
         for broker_id in self._awaited.expect(partitions):
             for fetch in list(self._parked.get(broker_id, ())):

@@ -59,8 +59,8 @@ class _Count:
 
 
 class RecordCounts:
-    """Counts the records that compaction removed from each segment, and caches the results. If counting does not finish within one
-    telemetry sample, it resumes in the next.
+    """Counts the records that compaction removed from each segment, and caches the results. Only a limited number of batches are counted
+    per telemetry sample, so a count may take several samples to finish.
     """
 
     def __init__(self) -> None:

@@ -46,12 +46,12 @@ class RegisteredBrokers:
         )
 
     def is_stale(self, broker_id: int, broker_epoch: int) -> bool:
-        """Whether a follower's fetch is stale, because the sending broker has since restarted or is not registered."""
+        """Whether a follower's fetch is stale. A fetch is stale if the follower is not registered, or has restarted since sending it."""
         broker = self.image.brokers.get(broker_id)
         if broker is None:
             return True
         if broker_epoch == UNKNOWN_BROKER_EPOCH:
-            # Kafka always accepts a fetch without a broker epoch. KafkaLab accepts such a fetch only with an older metadata.version,
-            # because followers always send the epoch in newer versions.
+            # Kafka always accepts a fetch that has no broker epoch. KafkaLab rejects such a fetch if metadata.version is recent enough that
+            # followers always send their epoch.
             return self.image.features.get("metadata.version", EPOCH_IN_FETCH_FROM) >= EPOCH_IN_FETCH_FROM
         return broker_epoch < broker.broker_epoch

@@ -2,9 +2,8 @@
 
 Each fetch reports the follower's log end offset. A follower is *caught up* when that offset equals the leader's log end offset.
 
-If records are being written continuously, the follower's log end offset may never equal the leader's. The leader therefore saves its own
-log end offset on each fetch. If the follower has reached the saved offset by its next fetch, it is considered to have been caught up at the
-time of the earlier fetch (KAFKA-2350).
+Under continuous writes, the follower's log end offset may never equal the leader's. The leader therefore saves its own log end offset on
+each fetch. If the follower reaches that offset by its next fetch, it counts as caught up as of the earlier fetch (KAFKA-2350).
 """
 
 from __future__ import annotations

@@ -44,7 +44,7 @@ class Reopening:
         self._reopen(key)
 
     def forget(self, key: ReplicaKey) -> None:
-        """Stop retrying a replica that has been reopened or is no longer assigned to this broker."""
+        """Stop trying to reopen a replica. Called when the replica has been reopened or is no longer assigned to this broker."""
         self._delays_ms.pop(key, None)
         timer = self._timers.pop(key, None)
         if timer is not None:

@@ -49,7 +49,8 @@ class SegmentLists:
     def tell(self, log: Log, empty: Mapping[int, int] | None) -> None:
         """Report a log's segments to telemetry.
 
-        ``empty`` gives the number of offsets in each segment that no longer have a record, or is None if they have not been counted.
+        For each segment, ``empty`` gives the number of offsets that no longer have a record. It is None if these offsets have not been
+        counted.
         """
         segments, config = log.segments()[-SEGMENTS_REPORTED_MAX:], log.config
         older = self._report_older(log.topic_partition, segments, empty or {})

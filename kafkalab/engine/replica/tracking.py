@@ -5,8 +5,8 @@ gets a new high watermark, leader epoch, ISR or log start offset. It is then mar
 fetch reads the dirty partitions plus the partitions listed in the request. A partition becomes clean once all changes have been sent to the
 follower.
 
-While a partition is clean, the follower is at the leader's log end offset. Every fetch in the session then confirms that the follower is
-still caught up (:meth:`RemoteReplica.caught_up_at`).
+A clean partition is one in which the follower has reached the leader's log end offset. While the partition stays clean, every fetch in the
+session confirms that the follower is still caught up (:meth:`RemoteReplica.caught_up_at`).
 """
 
 from __future__ import annotations

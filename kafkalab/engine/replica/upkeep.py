@@ -67,7 +67,8 @@ class ReplicaUpkeep:
         :raises UpkeepRefused: when there is nothing to delete or compact.
         """
         log, cleaner = self._log, self._logs.cleaner
-        # Skip retention while the log is being compacted, as the log cleaner does. Deleting segments would abort the compaction.
+        # Skip retention while the log is being compacted, because deleting segments would abort the compaction. The log cleaner follows the
+        # same rule.
         is_free = cleaner.is_cleaning != log.topic_partition
         has_deleted = is_free and self._logs.delete_old(log, self._partition.high_watermark) > 0
         if (follows := cleaner.request(log)) or has_deleted:

@@ -29,8 +29,9 @@ def token_hmac(config: BrokerConfig, token_id: str) -> bytes:
 class Accounts:
     """The SCRAM accounts for one listener.
 
-    :param own_login: the ``username`` and ``password`` for inter-node connections to this listener, if any. Nodes must connect to each
-        other before they have any metadata, so these credentials are accepted until the user appears in the metadata.
+    :param own_login: the ``username`` and ``password`` that other nodes use to connect to this listener, if any. SCRAM users are stored in
+        the metadata, but nodes must connect to each other before they have any metadata. These credentials are therefore accepted until the
+        metadata contains this user.
     :param salt: random bytes used to derive credentials that are not stored.
     """
 

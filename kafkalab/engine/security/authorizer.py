@@ -29,8 +29,8 @@ class Denial(NamedTuple):
 class Authorizer:
     """A metadata publisher that authorizes actions and caches its decisions until an ACL changes.
 
-    :param is_caught_up: whether the node has loaded all the metadata that was committed before its startup. Until then, a DENY ACL
-        may be missing, so only super users are allowed.
+    :param is_caught_up: whether the node has loaded all the metadata that was committed before it started. Until it has, only super users
+        are allowed, because a DENY ACL may not have been loaded yet.
     """
 
     def __init__(self, config: BrokerConfig, is_caught_up: Callable[[], bool]) -> None:

@@ -24,9 +24,7 @@ are counted together.
 
 
 class FailureLog:
-    """Reports handshake failures for one listener name. An instance covers either inbound connections or outbound connections to other
-    nodes.
-    """
+    """Reports handshake failures for one listener. Inbound connections and outbound connections to other nodes use separate instances."""
 
     def __init__(self, node_id: int, listener: str, clock: Clock, sink: TelemetrySink, *, is_outgoing: bool = False) -> None:
         self._node_id = node_id
@@ -35,8 +33,8 @@ class FailureLog:
         self._sink = sink
         self._is_outgoing = is_outgoing
         self._repeated: dict[tuple[str, ...], HandshakeFailed | None] = {}
-        """The failures that have already been reported in the current interval. If a failure has occurred again since then, its value is
-        the latest event. Otherwise the value is None.
+        """The failures that have already been reported in the current interval. Each failure maps to the event for its latest occurrence,
+        or to None if it has not recurred since it was reported.
         """
 
     def report(self, error: HandshakeError, peer: Address, client_id: str = "", identity: ClientIdentity = UNIDENTIFIED) -> None:

@@ -37,7 +37,8 @@ class HandshakeError(Exception):
     """Raised when a handshake fails. The message explains the problem and how to fix it, and never contains a password or token.
 
     :param user: the user name that the client sent, if any.
-    :param answer: the less detailed message that Kafka sends to the client. If empty, the client gets the generic message.
+    :param answer: the error message that Kafka sends to the client, which gives fewer details about the failure. If this is empty, the
+        client gets the generic message.
     """
 
     def __init__(self, reason: Reason, detail: str, *, user: str = "", answer: str = "") -> None:

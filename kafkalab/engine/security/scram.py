@@ -1,7 +1,7 @@
 """SCRAM-SHA-256 and SCRAM-SHA-512 (RFC 5802, RFC 7677) as implemented by Kafka.
 
-Passwords are encoded as UTF-8 without SASLprep, there is no channel binding, and the ``tokenauth=true`` extension marks the name as a
-delegation token id (KIP-48).
+Passwords are encoded as UTF-8 without SASLprep. Channel binding is not supported. The ``tokenauth=true`` extension indicates that the
+username is a delegation token id (KIP-48).
 """
 
 from __future__ import annotations
@@ -96,7 +96,9 @@ class ScramClient:
 
 
 class ScramServer:
-    """Verifies a client proof against a stored credential. This takes three hashes regardless of the iteration count."""
+    """Verifies a client proof against a stored credential. Verification computes only three hashes, regardless of the credential's
+    iteration count.
+    """
 
     def __init__(self, mechanism: str, find_account: FindAccount, nonce: str) -> None:
         self._mechanism = mechanism

@@ -1,7 +1,7 @@
 """Accepts connections only while the process has free file descriptors.
 
-By default, an event loop accepts every connection and closes it immediately if no descriptors are left. This module instead leaves
-connections in the listen backlog, so that descriptors remain available for the nodes' data files.
+An event loop normally accepts every connection. If the process runs out of file descriptors, the loop closes new connections immediately.
+This module leaves excess connections in the listen backlog instead, so that descriptors remain available for the nodes' data files.
 """
 
 from __future__ import annotations

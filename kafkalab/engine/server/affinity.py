@@ -1,4 +1,5 @@
-"""Pins node threads to one CPU core (Linux only). Nodes are pinned while they start, exchange many small requests or sync many files.
+"""Pins node threads to one CPU core (Linux only). A node is pinned during startup, and whenever it is handling many small requests or
+syncing many files.
 
 Only one thread can run Python at a time. When threads run on different cores, each GIL handoff has to wake another core. Replicating one
 record takes about 12 handoffs. Sharing a core halves the number of handoffs and reduces CPU time by about 20%.
@@ -16,15 +17,15 @@ from time import monotonic
 from typing import Final
 
 LEASE_S: Final = 1.0
-"""How long threads stay pinned to a CPU core. They are then all unpinned, so that the OS can move them if another process needs the
-core.
+"""How long threads stay pinned to a CPU core. After this time, all threads are unpinned, so that the OS can move them if another process
+needs the core.
 """
 _CORE_FIELD: Final = 36
 """The index of the ``processor`` field in proc_pid_stat(5), counting from the field after the thread name."""
 
 
 class _Lease:
-    """A time-limited lease on the CPU core shared by the busy nodes in this process.
+    """A time-limited lease on one CPU core. All busy nodes in this process share that core.
 
     If several threads choose a core at the same moment, they may use different cores until the lease expires.
     """
@@ -64,7 +65,7 @@ class CoreAffinity:
     def apply(self) -> None:
         """Update the CPU affinity of the calling thread (a node or worker thread).
 
-        Use the shared core while the node is pinned, and the main thread's affinity mask otherwise.
+        While the node is pinned, the thread runs on the shared CPU core. Otherwise, it uses the main thread's affinity mask.
         """
         if sys.platform == "linux":
             with suppress(OSError):

@@ -63,8 +63,8 @@ class BrokerCores:
         partition_channel = membership.controller_channel(f"{name}-alter-partition")
         forwarding = membership.controller_channel(f"{name}-forwarding")
         leaders = connections.network(f"{name}-fetcher-0", address_of)
-        # Decode without copying, because a follower only writes the records to its log. Copying large records would take 20% of the
-        # cluster's CPU time.
+        # Decode the response without copying the records, because a follower does nothing with them except append them to its log. Copying
+        # large records would take 20% of the cluster's CPU time.
         leaders.decode = decode_response_in_place
         self.replica_manager = ReplicaManager(
             node_id=spec.node_id,

@@ -53,8 +53,8 @@ sent in one socket write.
 
 _PRODUCE_KEY: Final = ApiKey.PRODUCE.to_bytes(2)
 _LAST_HOT_API: Final = int(ApiKey.FETCH)
-"""The highest API key that uses the fast path, which covers Produce and Fetch. Their handlers set a flag when a response contains errors,
-so responses without the flag do not have to be scanned for error codes.
+"""API keys up to this value (Produce and Fetch) use a fast path. The handlers for these APIs set a flag if a response contains errors, so
+unflagged responses do not have to be scanned for error codes.
 """
 _SIZE: Final = struct.Struct(">i")
 _HTTP: Final = frozenset({b"GET ", b"POST", b"HEAD", b"PUT ", b"DELE", b"OPTI", b"PATC", b"CONN", b"TRAC", b"HTTP", b"PRI "})
@@ -81,8 +81,8 @@ class ConnectionOwner(Protocol):
     clock: Clock
     max_request_bytes: int
     has_ended: bool
-    """Whether the listener has closed all of its connections. The listener stops tracking a connection once the client disconnects, so such
-    a connection must check this flag itself.
+    """Whether the listener has closed all of its connections. If a client has already disconnected, the listener no longer tracks its
+    connection and cannot close it. That connection must check this flag instead.
     """
 
     def connected(self, connection: ServerConnection) -> None:
@@ -125,7 +125,7 @@ class ServerConnection(asyncio.Protocol):
         self._gathered: list[bytes] | None = None
         """Responses that are buffered for a single socket write, or None while coalescing is off.
 
-        One socket write costs about as much as handling a small Produce request.
+        Buffering saves time, because one socket write costs about as much as handling a small Produce request.
         """
         # Sending can be blocked for two reasons: the transport's buffer is full, or the file sender is waiting for the client to read.
         self._transport_is_full = False
@@ -258,8 +258,8 @@ class ServerConnection(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._record_close(self._transport or self._closing, exc, is_by_client=not self._is_over or self._is_silent)
-        # Fully received requests are still handled, because a consumer may send a LeaveGroup request and disconnect without waiting.
-        # However, if the client had stopped reading responses, its queued requests are dropped.
+        # Still handle the requests that were fully received. For example, a consumer may send LeaveGroup and disconnect without waiting for
+        # the response. However, drop the queued requests if the client had stopped reading responses.
         if self._is_blocked:
             self._discard_buffered_input()
         if self._throttle_timer is not None and not self._have:
@@ -405,7 +405,7 @@ class ServerConnection(asyncio.Protocol):
         self._apply_backpressure()
 
     def ruled(self) -> None:
-        """Called when there is a change in how a fault rule affects the current request."""
+        """Called when a fault rule's effect on the current request changes."""
         if self.tap is not None:
             self.tap.ruled()
 
@@ -456,7 +456,7 @@ class ServerConnection(asyncio.Protocol):
             self.tap.discard(data, ClosingCause.RULE if self._is_silent else ClosingCause.NONE)
 
     def _process_requests(self, data: bytes) -> None:
-        """Handle fully received requests until one cannot be served immediately, then buffer the remaining data."""
+        """Handle the complete requests in ``data``. Stop when a request cannot be served immediately, and buffer the remaining data."""
         try:
             self._handle_frames(data)
         finally:
@@ -608,7 +608,7 @@ class ServerConnection(asyncio.Protocol):
     def is_active(self) -> bool:
         """Whether the connection is active, meaning that a request is in progress or the client is throttled.
 
-        While sending is blocked, the connection is active only if the client has read some data since the last check.
+        If the send buffer is full, the connection counts as active only if the client has read some data since the last check.
         """
         if not self._is_blocked:
             return self._request is not None or self._is_throttled
@@ -658,7 +658,7 @@ class ServerConnection(asyncio.Protocol):
             transport.abort()
 
     def reset(self) -> None:
-        """Close the connection as if the process had been killed: with RST, and without sending anything more."""
+        """Close the connection as if the process had been killed. This sends a TCP RST and discards any unsent data."""
         transport = self._transport or self._closing
         if transport is None:
             return

@@ -62,7 +62,7 @@ class CountedConnection(Protocol):
 class ConnectionRate:
     """Measures new connections per second over the most recent sample windows, as Kafka does.
 
-    If there are fewer windows than configured, the missing windows count as idle time.
+    If fewer than the configured number of windows have been recorded, the missing windows are treated as having no connections.
     """
 
     def __init__(self, sample_count: int, sample_ms: float) -> None:

@@ -1,8 +1,8 @@
 """Raises the open file limit as far as the system allows, and shares the file descriptors among the nodes in the process.
 
-Shells start processes with a limit of 256 (macOS) or 1024 (Linux), which a cluster and its clients soon reach. A process that hosts nodes
-raises its soft limit to the hard limit, as Java does. If the limit is still low, a fixed share is reserved for data files. New connections
-wait rather than use the reserved descriptors.
+The default limit in a shell is 256 on macOS and 1024 on Linux. A cluster and its clients quickly reach it. A process that hosts nodes
+therefore raises its soft limit to the hard limit, as Java does. If the limit is still low, a fixed share of the descriptors is reserved for
+data files. New connections must wait if only reserved descriptors are left.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ from typing import Final
 from kafkalab.engine.log.disk.open_files import OPEN_FILES_MAX, OpenFilesBudget
 
 DATA_FILES_SHARE: Final = 4
-"""Data files may use up to a quarter of the file descriptors. The rest are reserved for connections, which cannot be closed to free
-descriptors.
+"""Data files may use up to a quarter of the file descriptors. The rest are reserved for connections because, unlike a file, a connection
+cannot be closed temporarily to free its descriptor.
 """
 SPARE_DESCRIPTORS: Final = 16
 """The number of file descriptors reserved for short-lived uses, such as small files, directories and inter-node connections."""

@@ -46,8 +46,8 @@ class DiskWorker:
             return
         self._under_way += 1
         if self._under_way >= THREADS_MAX:
-            # Pin the threads to one CPU core. When thousands of logs are created or closed, the worker threads contend for the GIL after
-            # each system call.
+            # When thousands of logs are created or closed, the worker threads contend for the GIL after each system call. Pinning the
+            # threads to one CPU core reduces that overhead.
             self._affinity.pin_to_shared_core()
         if len(self._threads) < min(self._under_way, THREADS_MAX):
             thread = threading.Thread(target=self._run, name=f"{self._name}-{len(self._threads) + 1}", daemon=True)

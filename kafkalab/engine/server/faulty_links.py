@@ -4,21 +4,22 @@ A node without link faults has no wrappers and no overhead. When a link is block
 protocol and transport of each connection on that link. The wrapper removes itself once the fault is gone and all held data has been
 delivered.
 
-On a link between two nodes, the receiving node applies the fault. It holds back both data and close events, so the sender can detect the
-fault only through timeouts. A connection to an isolated node is never opened.
+On a link between two nodes, the receiving node applies the fault. It withholds incoming data and connection close events, so the sender can
+detect the fault only through timeouts. New connections to an isolated node cannot be established.
 
-KafkaLab cannot inject faults inside a client, so the node also holds back the data that it sends to clients. The OS accepts connections
-before the node can intervene. As a result, an isolated client connects but then receives nothing. The TLS handshake also succeeds, because
-faults are injected above the TLS layer, where requests are decrypted.
+KafkaLab cannot inject faults inside a client, so the node also holds back the data that it sends to clients. An isolated client can still
+connect, because the OS accepts the connection before the node can intervene. The TLS handshake also succeeds, because faults are injected
+above the TLS layer. After that, the client receives nothing.
 
 Data on an accepted connection is held until the first request shows whether the peer is a node or a client. The client id alone is not
 enough, because a client could also call itself ``broker-2``. The request type is checked as well:
 
 - Clients start with ApiVersions or Metadata.
 - On a broker listener, the only nodes that connect are followers. They start with a request that only followers send.
-- On a controller listener, nodes send ApiVersions only to a controller that is about to become a voter.
+- On a controller listener, ApiVersions normally comes from a client. A node sends it only to a controller that is about to become a voter.
 - On a SASL listener, nodes start with SaslHandshake.
-- Apache Kafka nodes start with ApiVersions, like clients. KafkaLab does not manage these nodes, so their links have no faults.
+- Apache Kafka nodes start with ApiVersions, as clients do. KafkaLab does not manage these nodes, so it does not inject faults into their
+  links.
 """
 
 from __future__ import annotations
@@ -98,7 +99,7 @@ class Subject(Protocol):
         """The remote node's id, :data:`CLIENTS` for a client, or None if the peer is not known yet."""
 
     def party_of(self, first_bytes: bytes) -> int | None:
-        """Identify the remote peer from an accepted connection's first bytes. Return None if more bytes are needed."""
+        """Identify the remote peer from the first bytes received on an accepted connection. Return None if more bytes are needed."""
 
     @property
     def first_bytes(self) -> bytes:
@@ -169,7 +170,8 @@ class FaultyLink(asyncio.Protocol):
         faults, now_ms = self._links.faults, self._links.clock.now_ms()
         party = self._party
         self._incoming.set_fault(None if party is None else faults.incoming(party), now_ms)
-        # Apply faults to outgoing data only for clients. Between nodes, the receiving node applies the fault.
+        # Apply faults to outgoing data only if the peer is a client. If the peer is a node, it applies the fault itself when it receives
+        # the data.
         self._outgoing.set_fault(faults.outgoing(CLIENTS) if party == CLIENTS else None, now_ms)
         if not self._subject_has_ended:
             allowed = party is not None and self._outgoing.fault is None and not len(self._outgoing)
@@ -179,7 +181,7 @@ class FaultyLink(asyncio.Protocol):
         self._deliver_due()
 
     def _deliver_due(self) -> None:
-        """Deliver the data and close events whose delay has elapsed, and set a timer for the rest."""
+        """Deliver any queued data and connection close events that are now due. Set a timer for the items that are still delayed."""
         if self._is_moving:
             # This is a reentrant call from the wrapped protocol, and the loop below is already running.
             return
@@ -330,7 +332,8 @@ class FaultyLink(asyncio.Protocol):
         self._lost_bytes += self._outgoing.held_bytes
         self._outgoing.clear()
         if not self._subject_has_ended:
-            # The peer was never identified. Deliver the received bytes so that the wrapped protocol rejects them as usual.
+            # The connection closed before the peer was identified. Pass the bytes received so far to the wrapped protocol, which rejects
+            # them as usual.
             if self._first_bytes:
                 self._enqueue_incoming(self._first_bytes)
                 self._first_bytes = b""
@@ -510,7 +513,7 @@ class NodeLinks:
         self._faulty.pop(link, None)
 
     async def dial(self, node_id: int) -> None:
-        """Simulate the delay in connecting to a node. The wait continues for as long as the link is blocked."""
+        """Simulate the time that it takes to connect to a node. If the link is blocked, wait until it is restored."""
         while True:
             directions = [fault for fault in (self.faults.outgoing(node_id), self.faults.incoming(node_id)) if fault is not None]
             if any(fault.is_cut for fault in directions):

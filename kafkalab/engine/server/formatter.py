@@ -1,7 +1,7 @@
 """Formats storage directories for use by a KafkaLab or Apache Kafka node (KIP-631, KIP-853).
 
-A ``meta.properties`` file is written to every directory. For a controller, an initial metadata snapshot is also written, containing the
-bootstrap records and, for a dynamic quorum, the initial voters. For releases before 4.4, the bootstrap records are written to
+Every directory gets a ``meta.properties`` file. A controller also gets an initial metadata snapshot that contains the bootstrap records.
+With a dynamic quorum, the snapshot also lists the initial voters. For releases before 4.4, the bootstrap records are written to
 ``bootstrap.checkpoint`` instead. Directories that are already formatted are left unchanged.
 """
 

@@ -1,8 +1,8 @@
-"""Tracks one connection's responses for the ledger, which accounts for produced and consumed records.
+"""Tracks the responses sent on one connection, so that the ledger can count the records that were produced and consumed.
 
-Responses are buffered in a list until they are known to have been delivered, and are then summarized as offset ranges. A record batch is
-reported to the ledger individually only if it failed or could be a retry. Retries are expected right after an error, on a new connection,
-and after a leader change.
+Responses are kept in a list until their delivery is confirmed. They are then summarized as offset ranges. The ledger receives details of an
+individual batch only if the batch failed or could be a retry. A batch could be a retry if it directly follows an error, a new connection or
+a leader change.
 """
 
 from __future__ import annotations
@@ -35,13 +35,13 @@ ACCOUNTED_APIS: Final = frozenset(
 )
 FOLD_ANSWERS: Final = 128
 FOLD_BYTES: Final = 1 << 18
-"""Tracked Produce responses are summarized as offset ranges after ``FOLD_ANSWERS`` requests or ``FOLD_BYTES`` bytes have been received.
-Summarizing frees the record batches referenced by the responses.
+"""The thresholds for condensing the tracked Produce responses into offset ranges. This happens after ``FOLD_ANSWERS`` requests or
+``FOLD_BYTES`` bytes have been received. It frees the record batches that the responses refer to.
 """
 LAST_ANSWERS_MAX: Final = 64
 LAST_ANSWERS_MS: Final = 5_000.0
-"""Up to ``LAST_ANSWERS_MAX`` sent Produce responses are kept for ``LAST_ANSWERS_MS``. If the connection breaks, the ledger needs to know
-which responses the client may not have read.
+"""How long a Produce response is kept after it is sent. At most ``LAST_ANSWERS_MAX`` responses are kept. If the connection breaks, they
+tell the ledger which responses the client may have missed.
 
 Each of these responses keeps its record batches in memory. The oldest responses are dropped early if those batches total more than
 :data:`FOLD_BYTES`.
@@ -49,22 +49,22 @@ Each of these responses keeps its record batches in memory. The oldest responses
 GAPS_MAX: Final = 5
 """The maximum number of in-flight batches per partition for an idempotent producer."""
 UNSENT_MS: Final = 500.0
-"""A Produce response that remains unsent for this long is reported to the ledger as undelivered. Waiting for a disconnect would be too
-late, because the producer may time out and retry before the broker detects it.
+"""If a Produce response is still unsent after this long, it is reported to the ledger as undelivered. The report cannot wait for a
+disconnect, because the producer may time out and retry before the broker notices that the connection is gone.
 """
 FIRST_BATCHES: Final = 16
-"""On a new connection, this many batches per partition are reported to the ledger individually.
+"""How many of a new connection's first batches are reported to the ledger individually. The limit applies per partition.
 
-The ledger needs them to detect duplicates, because a retry on the new connection can arrive before the original request.
+The ledger needs these batches to detect duplicates, because a retry on the new connection can arrive before the original request.
 """
 WATCHED_BATCHES: Final = 512
 WATCHED_UNIT_BITS: Final = 14
-"""When a producer is likely to be retrying, up to ``WATCHED_BATCHES`` of its batches are reported to the ledger individually. Each 16 KiB
-of data counts as one more batch toward that limit, so at most about 8 MiB is reported.
+"""When a producer is likely to be retrying, up to ``WATCHED_BATCHES`` of its batches are reported to the ledger individually. A large batch
+counts as several: one extra for every 16 KiB that it contains. This caps the reported data at about 8 MiB.
 """
 
 _SEQUENCE_ERRORS: Final = frozenset({Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.UNKNOWN_PRODUCER_ID})
-"""Idempotent producers recover from these errors and resend the batch, although the errors are not marked as retriable."""
+"""The errors after which an idempotent producer resends the batch, even though they are not marked as retriable."""
 _PRODUCE: Final = ApiKey.PRODUCE
 _FETCH: Final = ApiKey.FETCH
 _ProduceResponse = tuple[int, int, float, Sequence[ProduceResult]]
@@ -137,7 +137,7 @@ class LedgerAccount:
         self._fold_at_count = FOLD_ANSWERS
         self._fold_at_bytes = FOLD_BYTES
         self._last_in_doubt_request = -1
-        """The request number of the most recent response that was reported to the ledger as undelivered."""
+        """The number of the last request whose response was reported to the ledger as undelivered."""
         self._lanes: dict[tuple[str, int], _WrittenRanges] = {}
         self._gaps: dict[tuple[str, int], deque[tuple[StoredBatch, int]]] = {}
         """Idempotent batches that were appended to the log even though the producer got a retriable error. Each batch is paired with its
@@ -236,8 +236,8 @@ class LedgerAccount:
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
         self._maybe_detach()
-        # If a closed connection still has requests to process, keep it scheduled for the next ledger report. When a node is killed, its
-        # final report covers only connections that are open or scheduled, so those requests would otherwise be missed.
+        # If a closed connection still has requests to process, keep it scheduled for the next ledger report. Otherwise, those requests
+        # would go unreported if the node were killed, because the node's final report covers only open or scheduled connections.
         is_active = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
         return is_active or bool(self._answers or self._last_answers or self._fetches)
 
@@ -262,13 +262,13 @@ class LedgerAccount:
     # --- writes ----------------------------------------------------------------------------------
 
     def _summarize_delivered(self) -> None:
-        """Summarize the Produce responses that have been delivered as ranges of acknowledged offsets."""
+        """Find the Produce responses that have reached the client, and reduce them to ranges of acknowledged offsets."""
         answers, lanes, stats = self._answers, self._lanes, self._stats
         receipt = self._connection.receipt
         certain = delivered = receipt.delivered_bytes(self._connection) if answers else 0
         if receipt.is_reset and answers and answers[0][1] > self._last_in_doubt_request:
-            # Also treat responses as delivered if the client's OS accepted them. A new request normally confirms receipt, but a client with
-            # many requests in flight may read responses without sending one.
+            # Also treat responses as delivered if the client's OS accepted them. Normally, the client's next request confirms that a
+            # response arrived. However, a client with many requests in flight may read responses without sending another request.
             delivered = max(certain, receipt.accepted_bytes)
         count = len(answers) if answers and answers[-1][0] <= delivered else sum(answer[0] <= delivered for answer in answers)
         folded, self._answers = answers[:count], answers[count:]
@@ -316,7 +316,7 @@ class LedgerAccount:
     def _start_ranges(self, batch: StoredBatch) -> _WrittenRanges:
         """Start a new :class:`_WrittenRanges` to track this connection's writes to the batch's partition.
 
-        This method is also called when an idempotent retry is acknowledged with an offset lower than those already tracked.
+        This method is also called after an idempotent retry, if the acknowledged offset is lower than the offsets that are already tracked.
         """
         partition, leader_epoch, acks = batch[:3]
         key = partition.topic_partition
@@ -611,7 +611,7 @@ def _producer_of(batch: StoredBatch) -> tuple[int, int]:
 def _can_be_reordered(records: bytes | None) -> bool:
     """Whether a retry could cause this batch to be written out of order.
 
-    This cannot happen if the batch has a producer id, because sequence numbers enforce the order.
+    A batch with a producer id cannot be reordered, because its sequence numbers enforce the order.
     """
     return (
         records is not None and len(records) >= HEADER_BYTES and (header := read_header(records)).magic == MAGIC and header.producer_id < 0

@@ -32,7 +32,7 @@ def place_of(partition: NamedPartition) -> LogPlace:
 
 
 class ReportDraft:
-    """Accumulates the data for the next ledger report. It also gives the code that tracks each connection access to the broker's partitions
+    """Accumulates the data for the next ledger report. The per-connection trackers also use this object to access the broker's partitions
     and clock.
     """
 
@@ -50,8 +50,8 @@ class ReportDraft:
         self.rejections: list[Rejection] = []
         self.given: list[Given] = []
         self.last_acquired: dict[tuple[str, LogPlace], int] = {}
-        """For each (share group, partition) pair, the index of the latest entry in ``given`` for records that were delivered for the first
-        time.
+        """Maps each (share group, partition) pair to an index in ``given``. The index points to the latest delivery that was not a
+        redelivery.
         """
         self.hole_finder = HoleFinder()
         self.group_offsets: dict[object, GroupOffset] = {}

@@ -1,4 +1,6 @@
-"""A TCP listener. It accepts connections, closes idle connections, and counts connections closed because of invalid input."""
+"""A TCP listener. It accepts connections and closes idle ones. It also counts how many connections were closed because they sent invalid
+input.
+"""
 
 from __future__ import annotations
 
@@ -111,7 +113,7 @@ class Listener:
         """
         self._server = await open_server(self.loop, self._accept, host, port, serve=serve and self._has_room is None)
         if self._has_room is not None:
-            # The event loop's server has resolved and bound the addresses; the acceptor takes over its sockets.
+            # The asyncio server was needed only to resolve and bind the addresses. Hand its sockets over to the acceptor.
             name = f"node {self._node_id}, {self.name}"
             self._acceptor = Acceptor(self.loop, self.clock, name, self._server.sockets, self._accept, self._has_room)
             self._server.close()

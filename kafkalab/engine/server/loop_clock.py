@@ -1,8 +1,8 @@
 """Implements the engine's clock interface on top of an asyncio event loop.
 
-Most long timers are request deadlines that are canceled within a millisecond. A libuv timer per deadline would be too expensive, because
-closing a timer takes another loop iteration and requires the GIL. Instead, deadlines are kept in a heap that is driven by a single loop
-timer.
+Most long timers are request deadlines that are canceled within a millisecond. Creating a libuv timer for each deadline would be too
+expensive, because closing a timer takes an extra loop iteration and requires the GIL. Instead, the deadlines are kept in a heap and share a
+single event loop timer.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ class _Deadline:
 
 
 class _Sample:
-    """A telemetry sampling timer, tracked as pending until it fires or is cancelled."""
+    """A timer for telemetry sampling. It counts as pending until it fires or is cancelled."""
 
     __slots__ = ("_callback", "_pending", "_timer", "delay_ms")
 
@@ -61,8 +61,8 @@ class LoopClock:
     """Monotonic time and timers for one event loop. Use it only from the loop's thread.
 
     :param offset_ms: the offset added to the system wall clock.
-    :param on_traffic: called each time another :data:`TRAFFIC_DEADLINES` deadline timers have been scheduled. This gives a rough measure of
-        request traffic.
+    :param on_traffic: called once for every :data:`TRAFFIC_DEADLINES` deadline timers that are scheduled. The number of these timers is a
+        rough measure of request traffic.
     """
 
     def __init__(self, loop: asyncio.AbstractEventLoop, offset_ms: int = 0, on_traffic: Callable[[], None] = lambda: None) -> None:

@@ -44,7 +44,8 @@ LONGEST_RELATIVE_PATH: Final = f"\\-99999.{'0' * 32}-delete\\{'0' * 20}.timeinde
 _OPENING_LOGS: Final = threading.Lock()
 """Ensures that only one broker opens its logs at a time.
 
-Opening a log takes many short system calls. Concurrent brokers would hand off the GIL at each call, which would slow down startup.
+Opening a log takes many short system calls. If several brokers opened logs at the same time, they would pass the GIL back and forth at each
+call, which would slow down startup.
 """
 
 
@@ -102,7 +103,9 @@ class Machine:
     limit.
     """
     turn_to_open_logs: Callable[[], AbstractContextManager[object]] = nullcontext
-    """Returns a context manager that a broker holds while opening cleanly closed logs, so that only one broker opens logs at a time."""
+    """Returns a context manager that acts as a lock, so that only one broker opens its logs at a time. It applies to logs that were closed
+    cleanly.
+    """
     are_others_serving: Callable[[], bool] = lambda: False
     """Returns whether other nodes in this interpreter are busy with requests."""
     process_finder: ProcessFinder | None = None
@@ -110,7 +113,9 @@ class Machine:
 
 
 def file_names_of(directory: Path) -> FileNames:
-    """Return the file name restrictions for a log directory's file system. The directory must be formatted."""
+    """Return the file name restrictions for a log directory's file system. The directory must already be formatted, that is, it must
+    contain ``meta.properties``.
+    """
     own, other = directory / META_PROPERTIES_FILE, directory / META_PROPERTIES_FILE.upper()
     return FileNames(
         reserves_devices=sys.platform == "win32",
@@ -136,7 +141,8 @@ def _has_long_paths() -> bool:
 def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
     """Create a :class:`Machine` that uses the host's real clock and disks."""
     affinity = CoreAffinity(loop)
-    # Pin this thread to the CPU core that busy nodes share, because nodes that start together contend heavily for the GIL.
+    # Nodes that start at the same time contend heavily for the GIL. To reduce the cost, pin this thread to the same CPU core as the other
+    # busy nodes.
     affinity.pin_to_shared_core()
     disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}", affinity)
     limit_retained_memory()

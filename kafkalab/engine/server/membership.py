@@ -56,7 +56,7 @@ class BrokerMembership(Protocol):
 
     @property
     def directory_reports(self) -> DirectoryReports | None:
-        """Receives reports of which log directory each replica is assigned to. If None, the assignments are sent directly to the
+        """The object to notify when a replica is assigned to a log directory. If None, the assignments are sent directly to the
         controller.
         """
 

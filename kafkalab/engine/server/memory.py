@@ -15,7 +15,7 @@ from functools import cache
 from typing import Final
 
 KEPT_BYTES_MAX: Final = 4 * 1024 * 1024
-"""The maximum free memory that a malloc arena retains. Blocks above this size are also allocated with mmap.
+"""The maximum amount of free memory that a malloc arena retains. This is also the mmap threshold: larger blocks are allocated with mmap.
 
 With a lower limit, allocating a typical record batch would require a system call.
 """

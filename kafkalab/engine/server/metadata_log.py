@@ -87,8 +87,8 @@ def _out_of_order_from(log: Log) -> int | None:
     The metadata log is never compacted, so either condition indicates corruption. The batch checksum cannot detect this, because it covers
     neither the base offset nor the epoch.
 
-    If corruption increased an epoch in a controller's log, that log would appear to be the most up to date. The controller would win the
-    election and make all other nodes truncate committed records.
+    Corruption could raise an epoch number in a controller's log, which would make that log look like the most up-to-date one. The
+    controller would then win the election and force all other nodes to truncate committed records.
     """
     offset, epoch = log.log_start_offset, 0
     last_offset, epoch_before_last = offset, 0
@@ -98,8 +98,8 @@ def _out_of_order_from(log: Log) -> int | None:
             if header.base_offset > offset or header.partition_leader_epoch < 0:
                 return offset
             if header.partition_leader_epoch < epoch:
-                # Either this batch or the previous one is corrupt. If removing the previous batch would put the epochs in order, treat that
-                # batch as the corrupt one.
+                # Either this batch or the previous batch is corrupt. Assume that it is the previous batch if the epochs would be in order
+                # without it.
                 return last_offset if header.partition_leader_epoch >= epoch_before_last else offset
             last_offset, epoch_before_last = offset, epoch
             offset, epoch = header.next_offset, header.partition_leader_epoch

@@ -19,7 +19,8 @@ takes over partition leadership.
 SMALL_REQUESTS_BYTES_MAX: Final = 2 * 1024 * 1024
 """A node is not pinned to a CPU core if it appends more than this many bytes between calls to :meth:`Neighbour.report_traffic`.
 
-Such a node is handling large batches, which can be copied in parallel on separate cores.
+A node that exceeds this limit is handling large batches. It runs faster unpinned, because large batches can be copied in parallel on
+separate cores.
 """
 
 _busy_at: Final[dict[Path, float]] = {}
@@ -44,7 +45,7 @@ class Neighbour:
     def report_traffic(self) -> None:
         """Record that this node is handling requests, and update its thread's CPU affinity.
 
-        The node's clock calls this method each time it has scheduled a few dozen request timeouts.
+        The node's clock calls this method once for every few dozen request timeouts that it schedules.
         """
         now, appended_bytes = monotonic(), self._appended_bytes()
         is_busy = now - self._reported_at <= BUSY_S

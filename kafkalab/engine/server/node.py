@@ -63,7 +63,7 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 GIVE_WAY_MS_PER_LOG: Final = 2.0
-"""Roughly how long the other nodes in this process are delayed for each log that this node closes."""
+"""Roughly how long closing one log delays the other nodes in this process."""
 GIVE_WAY_MS_MAX: Final = 2_000.0
 GIVE_WAY_STEP_MS: Final = 50.0
 
@@ -372,7 +372,7 @@ class KafkaNode:
     def stop(self, on_stopped: Callable[[], None], *, handover_ms: float) -> None:
         """Perform a controlled shutdown. Spend up to ``handover_ms`` transferring leadership, then flush and close everything.
 
-        A ``handover_ms`` of 0 skips the transfer, for cases where no other node can take over.
+        If ``handover_ms`` is 0, the transfer is skipped. Pass 0 when no other node can take over.
         """
         self._hands_over = handover_ms > 0
         if self._broker is None or not self._hands_over or not self._config.get_boolean("controlled.shutdown.enable"):
@@ -412,8 +412,8 @@ class KafkaNode:
     def _disconnect(self, on_stopped: Callable[[], None]) -> None:
         """Close all connections now, and defer closing the files to a later event loop iteration.
 
-        Sockets are not actually closed until the current event loop iteration ends, so flushing the logs in the same iteration would keep
-        clients waiting.
+        Sockets are not actually closed until the current event loop iteration ends. If the logs were flushed in the same iteration, clients
+        would not see the disconnect until the flush had finished.
         """
         if self._is_ended:
             return
@@ -428,8 +428,8 @@ class KafkaNode:
     def _wait_for_new_leaders(self, patience_ms: float, on_stopped: Callable[[], None]) -> None:
         """Wait for the new partition leaders to serve their request backlog, and then close this node's files.
 
-        The brokers share one process, so closing files would compete with the new leaders for the GIL. Brokers on separate machines do not
-        have this problem.
+        All brokers run in one process. Without this wait, the thread that closes the files would compete with the new leaders for the GIL.
+        Brokers on separate machines do not have this problem.
         """
         if patience_ms >= GIVE_WAY_STEP_MS and not self._is_ended and self._machine.are_others_serving():
             self._clock.call_later(GIVE_WAY_STEP_MS, lambda: self._wait_for_new_leaders(patience_ms - GIVE_WAY_STEP_MS, on_stopped))
@@ -444,7 +444,8 @@ class KafkaNode:
 
         def logs_closed(failures: str) -> None:
             if failures:
-                # Logging the error is enough. The clean shutdown marker is missing, so all logs will be recovered at the next startup.
+                # It is enough to log the error. Without a clean shutdown marker, the node will recover all partition logs the next time it
+                # starts.
                 log.error("node %d could not close its logs: %s", self._spec.node_id, failures)
             if self._raft_log is None:
                 end(None)

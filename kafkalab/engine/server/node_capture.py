@@ -138,8 +138,8 @@ class NodeCapture:
         self._sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
 
     def stop(self) -> None:
-        """Publish the remaining captured requests as telemetry. The cluster host finalizes the entries for requests that are still in
-        progress, just as it does when a node's process is killed.
+        """Publish the remaining captured requests as telemetry. Requests that are still in progress are left for the cluster host to
+        finalize, just as when a node's process is killed.
         """
         self.flush()
         self._is_stopped = True

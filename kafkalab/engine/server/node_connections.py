@@ -36,7 +36,7 @@ CONNECTION_IDS_PER_LISTENER: Final = 1_000_000_000
 
 
 def broker_address(spec: NodeSpec, image: MetadataImage, node_id: int) -> Address | None:
-    """The address that the node described by ``spec`` uses to reach a broker."""
+    """Return the address for connecting to a broker from the node described by ``spec``."""
     broker = image.brokers.get(node_id)
     return None if broker is None else spec.peers.get(node_id) or broker.listeners.get(spec.inter_broker_listener)
 
@@ -44,7 +44,8 @@ def broker_address(spec: NodeSpec, image: MetadataImage, node_id: int) -> Addres
 class NodeConnections:
     """Opens and closes a node's connections, and samples their counters.
 
-    :param record_bytes: returns the total number of record bytes that this node's clients have produced and fetched, as a pair.
+    :param record_bytes: returns the total size of the records that this node's clients have transferred, as (bytes produced, bytes
+        fetched).
     """
 
     def __init__(self, context: NodeContext, record_bytes: Callable[[], tuple[int, int]]) -> None:

@@ -40,7 +40,7 @@ class NodeDirectories:
     ) -> None:
         """``version`` is the ``meta.properties`` version for the node's metadata mode.
 
-        Migrating brokers set ``converts`` so that existing files are converted to that version.
+        If ``converts`` is set, existing files are converted to that version. Brokers set it during a migration.
         """
         self._converts = converts
         self._version = version

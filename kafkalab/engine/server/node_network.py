@@ -205,7 +205,7 @@ class NodeNetwork:
         self.on_traffic: Callable[[], None] = lambda: None
         """Called whenever bytes are received."""
         self.new_connection: Callable[[NodeNetwork, int, tuple[str, int]], PeerConnection] = PeerConnection
-        """The connection factory, which is replaced if the remote listener uses TLS or SASL."""
+        """The connection factory. A different factory is installed if the remote listener uses TLS or SASL."""
         self.decode: Callable[[int, int, bytes, int], Any] = codec.decode_response
         self._loop = loop
         # Prefer the node's clock, whose deadline timers are cheaper than event loop timers.

@@ -66,15 +66,15 @@ class NodeSpec:
     address is intended for remote machines.
     """
     kafka_version: str | None = None
-    """Restricts the APIs and API versions advertised to clients to those in this Kafka release. If None, all supported versions are
-    advertised.
+    """If set, the node advertises to clients only the APIs and API versions that this Kafka release supports. If None, it advertises all
+    the versions that KafkaLab supports.
     """
     log_paths: tuple[Path, ...] = ()
     """Explicit log directory paths, which override ``log_dirs``. If set, ``data_dir`` holds the metadata log and does not have to be in
     this list.
     """
     quorum_listener: str = CONTROLLER_LISTENER
-    """The controller listener name in the voter records, as configured when the storage was formatted."""
+    """The controller listener name that the voter records use. This is the name that was configured when the storage was formatted."""
     quorum_address: Address | None = None
     """The address that other nodes use to reach this controller, or None if all nodes run on this machine."""
     capture: CaptureSettings = field(default_factory=CaptureSettings)
@@ -86,7 +86,9 @@ class NodeSpec:
     themselves.
     """
     zookeeper_servers: Mapping[int, Address] = field(default_factory=dict)
-    """The addresses in ``zookeeper_connect``, keyed by node id and used for link faults. Empty for an external ensemble."""
+    """The addresses in ``zookeeper_connect``, keyed by node id. They are needed to inject network faults. The mapping is empty if the
+    ZooKeeper ensemble is external.
+    """
     ensemble: Mapping[int, Address] = field(default_factory=dict)
     """For a ZooKeeper server, the peer addresses of all ensemble members (including this server), keyed by server id. Empty for a
     standalone server.

@@ -25,10 +25,10 @@ _BYTES_ACKED: Final = struct.Struct("120xQ")
 
 
 def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
-    """Return the pending socket error if the peer's OS rejected data. Reading the error clears it.
+    """Return the socket's pending error, which is set if the peer's OS rejected data. Reading the error clears it.
 
-    The error is ``ConnectionResetError`` if the client closed its socket with data unread. It is a different ``OSError`` if the data
-    arrived after the client had closed its socket.
+    The error is ``ConnectionResetError`` if the client closed its socket while it still had unread data. If the data arrived only after the
+    socket was closed, the error is a different ``OSError``.
     """
     try:
         sock = None if transport is None else transport.get_extra_info("socket")
@@ -76,8 +76,8 @@ class Receipt:
         self.write_ends = (0, 0, 0)
         """The positions in the output stream at which the last three socket writes ended."""
         self.accepted_bytes = 0
-        """The number of bytes that the client's OS accepted before the connection was reset, whether or not the client read them. The
-        broker learns that a write was rejected only when the next write fails.
+        """The number of bytes that the client's OS accepted before the connection was reset, whether or not the client read them. This can
+        be less than the broker wrote, because a rejected write appears to succeed and only the next write fails.
         """
         self._non_produce_span = (0, 0)
         """The start and end positions of the last non-Produce response in the output stream."""
@@ -101,7 +101,8 @@ class Receipt:
         self._non_produce_span = (sent, sent + size)
 
     def answering_late(self, connection: SendingConnection) -> None:
-        """Check for a connection reset before writing a Produce response after an idle period.
+        """Check whether the connection has been reset. Called when a Produce response is about to be written to a connection that has been
+        idle.
 
         If the connection has not been reset, the earlier responses were delivered, even if the client has since timed out.
         """
@@ -137,12 +138,12 @@ class Receipt:
             if isinstance(reset, ConnectionResetError):
                 self.accepted_bytes = taken - 1
             else:
-                # Any other socket error normally means that the client's OS rejected the data. However, Java half-closes a socket before
-                # closing it, so the error also occurs if the data was accepted but never read.
+                # Any other socket error normally means that the client's OS rejected the data. With a Java client, it can also mean that
+                # the OS accepted the data but the client never read it. This is because Java half-closes a socket before closing it.
                 self.accepted_bytes = max(min(taken, self.write_ends[0]), min(taken - 1, acknowledged_bytes(transport)))
             begins, ends = self._non_produce_span
-            # If the last response was not a Produce response, the reset may simply mean that the client did not read that response. The
-            # client's OS accepted all earlier data.
+            # Closing a socket with unread data causes a reset. If the last response was not a Produce response, that response alone may
+            # explain the reset. In that case, assume that the client's OS accepted all earlier data.
             is_explained = isinstance(reset, ConnectionResetError) and ends == connection.info.stats.bytes_out
             taken = min(taken, max(self.read_bytes, begins) if is_explained else self.read_bytes)
         self._final_bytes, self.is_reset, self.has_unsent = taken, reset is not None, False

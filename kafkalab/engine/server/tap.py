@@ -1,6 +1,6 @@
 """Captures one connection's activity. Each request and its response are stored together as one *row*.
 
-Captured requests are buffered until the node collects them. Only then does it check whether their responses reached the client (see
+Captured requests are buffered until the node collects them. At that point, the node checks whether each response reached the client (see
 :mod:`~kafkalab.engine.server.receipt`).
 """
 
@@ -39,7 +39,9 @@ ARRIVALS_MAX: Final = 256
 read.
 """
 QUEUED_SHOWN_MAX: Final = 32
-"""The maximum number of queued requests that request capture shows per connection, in addition to the request in progress."""
+"""The maximum number of queued requests that are shown for each connection in the request capture. The request in progress does not count
+toward this limit.
+"""
 QUEUED_SHOWN_FROM_MS: Final = 100.0
 DISCARDED_FRAME_BYTES_MAX: Final = 4 << 20
 SESSION_KEPT_MAX: Final = 64
@@ -104,7 +106,7 @@ class _ReceivedRequest(NamedTuple):
 class Tap:
     """Captures the requests and responses on one connection.
 
-    It stops capturing if the first request shows that the connection is excluded by the capture settings.
+    Capturing stops after the first request if that request shows that the capture settings exclude this connection.
     """
 
     def __init__(self, owner: TapOwner, connection: TappedConnection, *, is_new: bool) -> None:
@@ -247,7 +249,9 @@ class Tap:
     # --- asked by the node -----------------------------------------------------------------------
 
     def is_wanted(self) -> bool:
-        """Whether the capture settings include this connection. Returns True until the connection's first request arrives."""
+        """Whether the capture settings include this connection. Until its first request arrives, the connection is assumed to be from a
+        client.
+        """
         if not self._stats.requests:
             return self._owner.settings.of_clients
         self._party = self._connection.party
@@ -264,8 +268,8 @@ class Tap:
     def collect(self, wall_offset_ms: float, *, is_routine: bool) -> tuple[list[RowChunk], list[RowChunk]]:
         """Remove and return the captured requests that have completed. Also return a snapshot of the requests that are still in progress.
 
-        :param is_routine: True if this is a periodic collection, so no caller is waiting for the result. In that case, newly queued
-            requests are left for the next collection, because a busy connection always has a few.
+        :param is_routine: True for periodic calls, where nothing is waiting for the result. These calls leave newly queued requests for the
+            next call, because a busy connection always has a few such requests.
         """
         if self._party is None and not self._ended:
             return [], []
@@ -409,7 +413,7 @@ class Tap:
     def _abandon_fetch(self) -> None:
         """Mark a pending Fetch request as abandoned after its client disconnects.
 
-        Other request types remain in progress, because they may still have side effects.
+        Requests of other types are still shown as in progress, because they can take effect even after the client has disconnected.
         """
         ctx = self._ctx
         if ctx is not None and ctx.api_key is ApiKey.FETCH and ctx.rule is None and not self._connection.waiting_bytes():

@@ -34,7 +34,9 @@ DELIVERY_TIMEOUT_MS: Final = 120_000.0
 """Matches the producer default for ``delivery.timeout.ms``."""
 BATCH_BYTES_MAX: Final = 256 * 1024
 _FRAMING_BYTES: Final = 100
-"""An upper bound on both the batch header size and the per-record overhead (lengths and deltas)."""
+"""A generous estimate, in bytes, of the size of a batch header. It also serves as an upper bound on each record's overhead (lengths and
+deltas).
+"""
 # Keep these strings identical to Kafka's, because applications that consume dead letters may match on them.
 _REJECTED: Final = "Offset rejected by client."
 _EXHAUSTED: Final = "Offset delivery count exceeded the threshold."

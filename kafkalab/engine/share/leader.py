@@ -1,8 +1,8 @@
 """Manages a broker's share sessions and the share-partitions that it leads.
 
-A share-partition is loaded on its group's first fetch and closed when the leader epoch changes. It is also closed when the group has no
-sessions left on this broker. Otherwise its state could become stale, because the leader is not notified when an empty group's offsets are
-altered or deleted.
+A share-partition is loaded when its group first fetches from it, and is closed when the leader epoch changes. It is also closed when the
+group has no sessions left on this broker. The offsets of an empty group can be altered or deleted without the leader being notified, so the
+loaded state could otherwise become stale.
 """
 
 from __future__ import annotations
@@ -157,8 +157,8 @@ class ShareLeader:
             del self._groups[group_id]
 
     def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
-        # Handle the storage failure in a later loop iteration. The handler completes all of the partition's fetches, so calling it now
-        # would reenter the fetch that is in progress.
+        # Defer handling the storage failure to a later loop iteration. The failure handler completes all of the partition's fetches,
+        # including the current one, so calling it now would cause reentrancy.
         self.clock.call_later(0, lambda: self._replicas.storage_failed(partition, error))
 
     # --- leadership and settings -----------------------------------------------------------------

@@ -21,7 +21,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 LINGER_MS: Final = 2_000
-"""How long to keep reporting telemetry for a closed share-partition if a record's final delivery attempt has just failed.
+"""How long a share-partition remains in telemetry after it is closed. This delay applies only if a record has just failed its final
+delivery attempt.
 
 The diagnostic checks run four times during this delay, so they do not miss the failure.
 """
@@ -48,8 +49,8 @@ class InFlightLevels:
     def forget(self, share: SharePartition, *, is_unused: bool) -> None:
         """Stop reporting telemetry for a share-partition.
 
-        If the group's last member left just after a record's final delivery attempt failed, the removal is delayed. This gives the
-        diagnostic checks time to see the failure.
+        Removing the telemetry is delayed in one case: a record has just failed its final delivery attempt, and the group's last member has
+        since left. The delay gives the diagnostic checks time to see the failure.
         """
         self._changed.pop(share, None)
         key, since_ms = self._key(share), self._clock.wall_ms() - LINGER_MS

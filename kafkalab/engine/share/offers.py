@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class RecordOffer(NamedTuple):
-    """Records that have been read from the log but not yet acquired by a share consumer. This covers the available records from offset
+    """Records that have been read from the log but not yet acquired by a share consumer. The offer covers the available records from offset
     ``first`` (inclusive) to ``end`` (exclusive).
     """
 

@@ -2,11 +2,11 @@
 
 * A fetch acquires available records, which locks them to one member for a limited time. Acquisitions are not persisted, so a new leader
   redelivers the records.
-* All other changes must be persisted by the share coordinator first. Only then is an acknowledgement confirmed, a released record
-  redelivered or the start offset advanced.
+* All other changes take effect only after the share coordinator has persisted them. This applies to confirming an acknowledgement,
+  redelivering a released record and advancing the start offset.
 * Only one write to the share coordinator is in flight at a time. Changes made in the meantime are batched into the next write.
 * A record is archived if it is rejected, or if it is released after reaching the delivery limit. If the group has a dead-letter topic, the
-  record stays in the archiving state until its dead letter is written.
+  record stays in the archiving state until it has been written to that topic.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ class SharePartitionHost(Protocol):
     def dead_letters(self) -> DeadLetterSink: ...
 
     def changed(self, share: SharePartition) -> None:
-        """Called when the share-partition's state changes; it may now be idle or closed."""
+        """Called when the share-partition's state changes, including when it becomes idle or is closed."""
 
 
 class SharePartition:
@@ -95,8 +95,8 @@ class SharePartition:
         self.setbacks: deque[Setback] = deque(maxlen=SETBACKS_REPORTED_MAX)
         self.given_up: deque[Setback] = deque()
         self.outcomes_from = -1
-        """The offset from which ``given_up``, the list of permanently failed deliveries, is complete. Failures at lower offsets may be
-        missing from the list.
+        """``given_up`` lists every permanently failed delivery from this offset onward. Failures at lower offsets may be missing from the
+        list.
         """
         self.has_complete_counts = False
         self.dead_letter_error = ""
@@ -312,7 +312,8 @@ class SharePartition:
     def _write_soon(self) -> None:
         """Schedule a write to the share coordinator.
 
-        The write is deferred because the caller may change more offset ranges, or may be in the middle of a log append.
+        The write is not started immediately, because the caller may be about to change more offset ranges or may be in the middle of a log
+        append.
         """
         if not self._is_writing and not self._store_alarm.is_set:
             self._store_alarm.set(0, self._write)
@@ -377,7 +378,8 @@ class SharePartition:
     def _archived(self, runs: list[OffsetRun], written: int, failure: str) -> None:
         """Finish archiving records after the attempt to write them to the dead-letter topic.
 
-        As in Kafka, a record is archived even if that write failed. Otherwise the record would block the whole partition.
+        As in Kafka, a record is archived even if it could not be written to the dead-letter topic. Otherwise, the record would block the
+        whole partition.
         """
         self._is_archiving = False
         self._record_dead_letter_error(failure)

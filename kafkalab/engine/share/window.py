@@ -53,7 +53,7 @@ class OffsetRun:
     state: DeliveryState = AVAILABLE
     delivery_count: int = 0
     width: int = 0
-    """How many offsets were delivered together when these records were first delivered. Used to limit how many records are redelivered at a
+    """The number of offsets in the range in which these records were first delivered. Used to limit how many records are redelivered at a
     time.
     """
     holder: LockHolder = NO_HOLDER
@@ -107,9 +107,9 @@ class DeliveryWindow:
         """Select up to ``wanted`` offsets below ``bound`` for the next delivery. Redeliveries come first, followed by new offsets if the
         in-flight window has room.
 
-        If a record crashes its consumer, all records delivered with it fail too. To isolate such a record, records that have used up half
-        of their delivery attempts are delivered in progressively smaller groups. On the last attempt, each record is delivered alone. Kafka
-        does the same.
+        If a record crashes its consumer, all records delivered with it fail too. Like Kafka, the broker tries to isolate the bad record.
+        Once records have used half of their delivery attempts, it delivers fewer of them at a time with each attempt. On the last attempt,
+        each record is delivered alone.
         """
         runs = [run for run in self.runs if run.is_available and run.first < bound] if self.may_have_available else []
         self.may_have_available = bool(runs) or self.end_offset > bound

@@ -74,7 +74,7 @@ class PartitionReads(NamedTuple):
     """The offset after the last fetched record."""
     committed: int = -1
     lag: int = 0
-    """The partition's end offset minus the committed offset. If no offset has been committed, ``position`` is used instead."""
+    """The partition's end offset minus the committed offset, or minus ``position`` if no offset has been committed."""
 
 
 class TopicReads(NamedTuple):

@@ -1,4 +1,4 @@
-"""Messages that explain why the log cleaner cannot compact a log, for causes other than the dirty ratio."""
+"""Messages that explain why the log cleaner cannot compact a log. They cover every cause except a low dirty ratio."""
 
 from __future__ import annotations
 

@@ -240,11 +240,12 @@ class LogRecovered(Event):
     cut_bytes: int
     kept_files: tuple[str, ...] = ()  # backups of the truncated data; not created if only a partially written final batch was removed
     missing_offsets: int = 0  # the number of offsets missing between the log end and the checkpointed recovery point
-    zeroed_bytes: int = 0  # the number of zero bytes at the end of the log; set only if that region could have held more than one batch
+    # The number of trailing zero bytes in the log; set only if the zeroed region is large enough to have held more than one batch.
+    zeroed_bytes: int = 0
 
     @property
     def is_damaged(self) -> bool:
-        """Whether the log may have lost anything other than a partially written final batch."""
+        """Whether the log may have lost data. A partially written final batch does not count as data loss."""
         return bool(self.kept_files or self.missing_offsets or self.zeroed_bytes)
 
 
@@ -372,8 +373,8 @@ class CoordinatorLoaded(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class CoordinatorStalled(Event):
-    """A new coordinator cannot commit the last records in its log, because the partition has too few in-sync replicas. The coordinator is
-    read-only until enough replicas are in sync.
+    """A new coordinator cannot commit the last records in its log, because the partition has too few in-sync replicas. Until enough
+    replicas are in sync, the coordinator can serve reads but not writes.
     """
 
     topic: str

@@ -21,10 +21,11 @@ FENCED_KEYS: Final = {key_class: spec.lifetime for key_class, spec in KEY_SPECS.
 
 
 class GaugeFence:
-    """Detects stale gauge updates by comparing their leadership terms, such as coordinator epochs.
+    """Detects stale gauge updates by comparing the leadership terms in which they were reported. A coordinator epoch is one example of such
+    a term.
 
-    Each gauge value includes the leadership term in which it was reported. An update that removes a gauge has no value, so the last term
-    reported by the same node is used instead.
+    Each gauge value includes the leadership term in which it was reported. Removing a gauge sends no value, and therefore no term. A
+    removal is assumed to belong to the last term that the same node reported.
     """
 
     def __init__(self) -> None:

@@ -176,8 +176,8 @@ class TelemetryHub:
     def _store(self, key: LevelKey, value: Level | None, node_id: int | None) -> None:
         """Store a gauge update, unless it comes from a former controller, coordinator or ZooKeeper leader.
 
-        If the update is rejected as stale, the gauge's current value is sent to readers again. This corrects any state that they derived
-        from the former leader's events.
+        If the update is rejected as stale, readers are sent the gauge's current value again. They may have derived incorrect state from the
+        former leader's events, and the resent value corrects it.
         """
         if type(key) in FENCED_KEYS and not self._fence.accepts(key, value, self._levels.get(key), node_id):
             return

@@ -91,7 +91,7 @@ def _first_match(patterns: tuple[re.Pattern[str], ...], client_id: str) -> str:
 
 
 class FromApplication:
-    """A mixin for frozen dataclasses that fills in an empty ``application`` from ``client_id``.
+    """A mixin for frozen dataclasses. If the ``application`` field is empty, it is derived from ``client_id``.
 
     The application name is missing in older recordings and in telemetry from external clusters.
     """

@@ -23,7 +23,7 @@ LedgerCause = Literal[
     "acks_0",  # in doubt: the producer requested no acknowledgement
     "new_consumer",  # fetched again: a consumer started at the committed offset after a crash, rebalance or reset
     "seek",  # fetched again or skipped: a consumer changed its position
-    "not_accepted",  # fetched again: the records were redelivered to a share group because they were not recorded as accepted
+    "not_accepted",  # fetched again: a share group received the records again, because the broker had not marked them as accepted
     "commit",  # skipped: a commit or an offset reset advanced the group's offset beyond records that it never received
     "deleted",  # skipped: the records were removed by retention or by a DeleteRecords request
 ]
@@ -88,7 +88,7 @@ class LedgerEntry(NamedTuple):
     error: str = ""
     """The name of the error returned for the failed attempt."""
     failed_ms: float = -1.0
-    """The time when the produce attempt failed. As a result of that failure, the producer either resent the records or could not tell
+    """The time of the failed produce attempt. The failure either caused the producer to resend the records, or left it unable to tell
     whether they had been written.
     """
 
@@ -196,11 +196,11 @@ class LedgerEntriesLevel(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RecordsLost(Event):
-    """Records that were acknowledged in ``leader_epoch`` are not in the log of a later leader. Emitted by the cluster host."""
+    """Emitted by the cluster host when records that were acknowledged in ``leader_epoch`` are missing from a later leader's log."""
 
     topic: str
     partition: int
-    records: int  # the number of records lost since the previous event for this leader epoch; the offset range also covers earlier events
+    records: int  # newly lost records; unlike the offset range, this excludes losses already reported for this leader epoch
     start_offset: int
     end_offset: int
     leader_epoch: int

@@ -86,8 +86,8 @@ class Attempt(NamedTuple):
     at_ms: float
     answered_ms: float
     batch: bytes
-    """The encoded batch. Only the header is kept if that is enough to identify the batch, or if the ledger report would otherwise be too
-    large.
+    """The encoded batch. It is truncated to its header if the header alone identifies the batch, or if the ledger report would otherwise be
+    too large.
     """
     quiet_end_ms: float = -1.0
     """The time when the producer's connection closed. Set only if the broker had no write in flight on that connection."""
@@ -126,7 +126,9 @@ class Given(NamedTuple):
     at_ms: float
     last_ms: float
     holes: Sequence[tuple[int, int]] = ()
-    """Sorted (start, end) offset ranges for which the consumer received no records. Transaction markers do not have to be listed."""
+    """Sorted (start, end) offset ranges for which the consumer received no records. Offsets that hold transaction markers may be
+    omitted.
+    """
     is_vague: bool = False
     """True if the offset gaps in ``holes`` are approximate, so some of them may actually contain records."""
     share_group: str = ""
@@ -164,8 +166,8 @@ class NodeReport(NamedTuple):
     given: Sequence[Given] = ()
     group_offsets: Sequence[GroupOffset] = ()
     left: Sequence[tuple[ConnectionId, float]] = ()
-    """The connections that clients have closed, each paired with the monotonic time at which it closed (``order_ms``). Only connections
-    that were used to commit or fetch group offsets are included.
+    """The connections that clients have closed, as (connection id, close time) pairs. The time is monotonic, like ``order_ms``. A
+    connection is included only if it was used to commit or fetch group offsets.
     """
     deleted_topics: Sequence[int] = ()
     deleted_groups: Sequence[str] = ()

@@ -76,7 +76,7 @@ class QuorumKey(NamedTuple):
 
     @staticmethod
     def spec() -> KeySpec[QuorumLevel]:
-        # Readers are still woken up when a node's Raft role changes, because the change also emits an event.
+        # Counter updates do not wake up readers. A change in a node's Raft role still wakes them up, because it also emits an event.
         return KeySpec(QuorumLevel, Lifetime.NODE, is_counter=True)
 
 
@@ -247,7 +247,7 @@ class ClockKey(NamedTuple):
 
 class RefusalsKey(NamedTuple):
     node_id: int
-    on_controller: bool  # selects the controller's or the broker's authorizer, because a combined node has both
+    on_controller: bool  # True for the controller's authorizer, False for the broker's (a combined node has both)
     kind: str = "refusals"
 
     @staticmethod
@@ -418,14 +418,15 @@ class SegmentsLevel(ByFields):
     first_dirty_offset: int  # the first offset that has not been compacted yet; -1 if compaction is not enabled for this log
     retention: RetentionFacts = KEPT_FOR_EVER
     empty_offsets: int = 0  # the number of offsets that compaction removed from the whole log; -1 if not counted
-    older: int = 0  # how many of the newest segments in OlderSegmentsLevel must be prepended to ``segments``
+    # To get the full segment list, take this many of the newest segments from OlderSegmentsLevel and prepend them to ``segments``.
+    older: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class OlderSegmentsLevel(ByFields):
     """The older, closed segments of a replica that has many segments.
 
-    This gauge is republished only occasionally. It is not updated on most segment rolls, or when retention deletes segments.
+    This gauge is republished only occasionally. Most segment rolls do not update it, and neither does the deletion of expired segments.
     """
 
     segments: tuple[SegmentFacts, ...]
@@ -520,7 +521,9 @@ class ConnectionLevel(ByFields, FromApplication):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClosedConnectionLevel(ByFields):
-    """The final state of a closed client connection. A short-lived connection may never have been sampled while it was open."""
+    """The final state of a closed client connection. This gauge is needed because a short-lived connection can open and close between two
+    samples.
+    """
 
     connection_id: int
     last: ConnectionLevel
@@ -623,7 +626,7 @@ class LinksLevel(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClockLevel(ByFields):
-    """The injected skew of a node's wall clock. The cluster host reports this only while the clock is skewed."""
+    """The skew that has been injected into a node's wall clock. The cluster host reports this gauge only while the clock is skewed."""
 
     offset_seconds: float
 

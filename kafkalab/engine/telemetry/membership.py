@@ -17,7 +17,7 @@ class NodeRemoved(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeSighted(Event):
-    """The client that monitors an external cluster discovered a new node, or detected that a node changed."""
+    """KafkaLab found a new or changed node while monitoring an external cluster."""
 
     is_broker: bool
     is_controller: bool

@@ -105,7 +105,7 @@ class MigrationDriverLevel(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class MigrationStepBegan(Event):
-    """The host started a migration or rollback step that adds, restarts or removes nodes."""
+    """The cluster host started one step of a migration or rollback. Such a step adds, restarts or removes nodes."""
 
     step: MigrationStep
     node_ids: tuple[int, ...]

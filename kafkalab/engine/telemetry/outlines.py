@@ -96,7 +96,8 @@ class CleanerFacts(NamedTuple):
 class OutlineLevel(NamedTuple):
     """A summary of one replica's log, as reported by its broker.
 
-    Leader epoch changes are published together with the replica's offsets. All other changes are published together with its segment list.
+    A change to the leader epochs is published with the replica's next offset update. Any other change is published with the next update to
+    its segment list.
     """
 
     epochs: tuple[EpochStart, ...] = ()
@@ -106,8 +107,8 @@ class OutlineLevel(NamedTuple):
     truncation: Truncation | None = None  # the most recent truncation since the broker started
     cleaner: CleanerFacts | None = None  # None if compaction is not enabled for the log
     delete_horizon_ms: int = -1  # when compaction can remove the oldest remaining tombstone or marker; -1 if there is none
-    rolls_after_ms: int = -1  # appending a record with a later timestamp causes the active segment to roll; -1 if the segment is empty
-    # How often the log is checked for compaction (or for retention, if it is not compacted); -1 if not reported.
+    rolls_after_ms: int = -1  # the active segment rolls when a record is newer than this timestamp; -1 if the segment is empty
+    # The interval between compaction checks, or between retention checks if the log is not compacted. -1 if the interval was not reported.
     check_interval_ms: int = -1
 
 

@@ -20,7 +20,7 @@ Cause = Literal["denied", "not_allowed", "no_acl", "not_loaded"]
 
 
 class Refusal(NamedTuple):
-    """Aggregates repeated denials of the same action by a node's authorizer. The cause, API and client id come from the most recent
+    """Summarizes all the times that a node's authorizer denied the same action. The cause, API and client id come from the most recent
     denial.
     """
 

@@ -36,7 +36,7 @@ def thread_of(client_id: str) -> str:
 def restores(
     group: GroupLevel, connections: Iterable[ConnectionLevel], high_watermark: Callable[[str, int], int | None]
 ) -> list[StoreRestore]:
-    """Return a sorted list of the state store restores in progress for a group's active tasks.
+    """Return the ongoing state store restorations for a group's active tasks, as a sorted list.
 
     :param high_watermark: returns the high watermark of a topic partition, or None if it is unknown.
     """
@@ -49,11 +49,12 @@ def restores(
         if connection.changelog_reads and (member := members.get(thread_of(connection.client_id))):
             for topic, partition, offset, end_offset in connection.changelog_reads:
                 task = _active_task(group.streams, member, topic, partition)
-                # Skip restores that have finished, even though their last fetch still appears in telemetry. A task does not write to its
-                # changelog until its state is restored. If the changelog has grown since that fetch, the restore must be complete.
+                # Skip finished restores, whose last fetch may still appear in telemetry. A restore must have finished if the changelog has
+                # grown since that fetch, because a task writes to its changelog only after its state is restored.
                 if task is not None and (high_watermark(topic, partition) or 0) <= end_offset:
                     restore = StoreRestore(member.member_id, task, topic, partition, offset, end_offset)
-                    # Use the highest offset. After a leader change, the connection to the former leader still reports an older fetch.
+                    # Use the highest fetch offset across all connections. After a leader change, the connection to the former leader still
+                    # reports an outdated offset.
                     furthest[topic, partition] = max(restore, furthest.get((topic, partition), restore))
     return sorted(latest for latest in furthest.values() if latest.offset < latest.end_offset)
 

@@ -32,10 +32,10 @@ Without this limit, an application that keeps generating new client ids would fi
 CLIENT_IDS_KEPT_MAX: Final = 1_024
 TOPIC_NAMES_KEPT_MAX: Final = 50_000
 IDLE_WEIGHT: Final = 8
-"""Makes empty fetches and routine heartbeats more likely to be evicted from the capture buffer.
+"""The eviction weight for empty fetches and routine heartbeats. It makes the capture buffer drop them sooner than other requests.
 
-When the capture buffer is full, entries are evicted from the largest queue. For this comparison, the size of a queue that holds empty
-fetches or routine heartbeats is multiplied by this factor.
+When the capture buffer is full, entries are evicted from the largest queue. Queues of empty fetches or routine heartbeats count as this
+many times their actual size, so they are trimmed sooner.
 """
 FREED_SHARE: Final = 256
 """Each eviction frees up to ``1 / FREED_SHARE`` of the capture buffer. Evicting in bulk avoids searching for the largest queue on every
@@ -90,7 +90,7 @@ class CaptureSettings(NamedTuple):
 
 
 class RowChunk(NamedTuple):
-    """A group of captured requests from one connection that have the same kind and delivery outcome.
+    """A group of requests captured on one connection. All of them have the same kind and the same delivery outcome.
 
     :mod:`kafkalab.engine.capture.packing` encodes and decodes ``packed``.
     """
@@ -101,7 +101,7 @@ class RowChunk(NamedTuple):
     delivery: Delivery
     cause: ClosingCause
     packed: bytes
-    ended_ms: float = 0.0  # if the node exited while these requests were in progress, the monotonic time at which it exited
+    ended_ms: float = 0.0  # the monotonic time at which the node exited; set only if these requests were still in progress
 
 
 class CapturedBatch(NamedTuple):
@@ -203,7 +203,7 @@ class RequestRing:
             self._append(batch.finished)
 
     def end_node(self, node_id: int, cause: ClosingCause) -> None:
-        """Called when a node exits. Finalize its captured requests that were still in progress, and record its connections as closed."""
+        """Handle a node's exit. Finalize any captured requests that the node was still processing, and mark its connections as closed."""
         now_ms = time.monotonic() * 1000
         fates = {Delivery.SENDING: Delivery.LOST, Delivery.NOT_EXPECTED: Delivery.NOT_EXPECTED}
         with self._lock:
@@ -220,8 +220,8 @@ class RequestRing:
             return RingUpdate(
                 cursor=Cursor(self._id, self._sequence),
                 finished=list(takewhile(lambda entry: entry[0] > after, reversed(self._chunks.values())))[::-1],
-                # Each connection creates its "connection closed" entry in advance, because it cannot do so after its node is killed. Hide
-                # that entry while the node is still running.
+                # A killed node cannot report that its connections have closed, so each "connection closed" entry is created in advance.
+                # Hide these entries while the node is still running.
                 unfinished=[chunk for chunks in self._unfinished.values() for chunk in chunks if chunk.kind != CONNECTION_KIND],
                 floors=dict(self._floors),
                 topic_names={

@@ -196,7 +196,9 @@ class RuleHit(Event, FromApplication):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class HeldEnded(Event, FromApplication):
-    """A request is no longer held by a fault rule. It was released, failed with an error, or abandoned because its client disconnected."""
+    """A fault rule has stopped holding a request. Either the request was released, it was rejected with an error, or its client
+    disconnected.
+    """
 
     rule_id: int
     api: str

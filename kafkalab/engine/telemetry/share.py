@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 RANGES_REPORTED_MAX: Final = 256
 """The maximum number of in-flight offset ranges reported per share-partition.
 
-If there are too many ranges, those with the lowest offsets are reported, because they are what keeps the start offset from advancing.
+If there are too many ranges, only the earliest are reported. These are the ranges that prevent the start offset from advancing.
 """
 SETBACKS_REPORTED_MAX: Final = 16
 GIVEN_UP_RANGES_MAX: Final = 128
@@ -67,7 +67,7 @@ class Setback(NamedTuple):
 
 
 class DeliveryCounts(NamedTuple):
-    """Counts of offsets by delivery outcome, accumulated since the leader loaded the share-partition."""
+    """The number of offsets with each delivery outcome, counted since the leader loaded the share-partition."""
 
     acquired: int = 0
     accepted: int = 0
@@ -97,7 +97,7 @@ class InFlightLevel(ByFields):
     dead_letter_topic: str = ""
     dead_letter_error: str = ""  # why the last write to the dead-letter topic failed
     given_up: tuple[Setback, ...] = ()  # the latest failed deliveries that will not be retried
-    outcomes_from: int = -1  # the offset from which the list of failed deliveries in ``given_up`` is complete; -1 if not reported
+    outcomes_from: int = -1  # ``given_up`` lists every abandoned delivery from this offset onwards; -1 if not reported
     has_complete_counts: bool = False  # True if the group had no earlier state for this partition, so the counts cover all deliveries
 
     def count(self, *states: DeliveryStateName) -> int:

@@ -49,7 +49,7 @@ class InstanceTasks(NamedTuple):
     active: tuple[TaskName, ...] = ()
     standby: tuple[TaskName, ...] = ()
     warmup: tuple[TaskName, ...] = ()
-    offsets: tuple[tuple[TaskName, int], ...] = ()  # the sum of each task's changelog offsets, as last reported by the member
+    offsets: tuple[tuple[TaskName, int], ...] = ()  # for each task, the sum of its changelog offsets, as last reported by the member
     end_offsets: tuple[tuple[TaskName, int], ...] = ()
 
 

@@ -31,7 +31,7 @@ class LevelView:
     def leader_replica(self, topic: str, partition: int) -> ReplicaLevel | None:
         """Return the state of a partition's leader replica, as reported by the broker that hosts it.
 
-        The leader is taken from the controller's metadata. The broker itself may not have assumed leadership yet.
+        The controller's metadata determines which replica is the leader. That replica's broker may not have taken over leadership yet.
         """
         state = self.get(PartitionKey(topic, partition))
         return None if state is None else self.get(ReplicaKey(state.leader, topic, partition))

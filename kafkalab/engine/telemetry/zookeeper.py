@@ -109,8 +109,8 @@ class ZnodeKey(NamedTuple):
 class ZnodeLevel(NamedTuple):
     """The state of one znode. The ZooKeeper leader reports it whenever the znode or its list of children changes.
 
-    A previous leader may have failed before reporting a deletion. To correct this, a new leader reports every znode again, ending with the
-    root. Readers then drop any znode whose ``epoch`` is lower than the root's epoch.
+    A leader can fail before it reports that a znode was deleted. Each new leader therefore reports every znode again, ending with the root.
+    Telemetry readers then drop any znode whose ``epoch`` is lower than the root's epoch.
 
     This class is a named tuple for performance.
     """
@@ -139,14 +139,14 @@ class ZkBrokerKey(NamedTuple):
 
 
 class ZkBrokerLevel(NamedTuple):
-    """A broker's own view of its ZooKeeper session and the controller, reported as soon as the broker starts.
+    """A broker's own view of its ZooKeeper session and of the controller. The broker reports this from the moment it starts.
 
     The view may be stale if the broker is isolated.
     """
 
     session_id: int = 0  # 0 if the session has not been opened yet or has expired
     is_connected: bool = False
-    controller_id: int = -1  # -1 if unknown; a broker that wins the election reports its own id until it resigns
+    controller_id: int = -1  # -1 if unknown; the elected broker considers itself the controller until it resigns
     controller_epoch: int = 0
 
 

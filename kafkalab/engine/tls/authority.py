@@ -81,7 +81,7 @@ class Authority:
         return is_valid and set(names) == set(_alternative_names(hosts))
 
     def trust_settings(self) -> dict[str, str]:
-        """Return the Kafka configs needed to trust this CA, with the certificate inline."""
+        """Return the Kafka configs needed to trust this CA. The CA certificate is embedded in the configs."""
         return {"ssl.truststore.type": "PEM", "ssl.truststore.certificates": to_pem([self.certificate])}
 
     def pkcs12_truststore(self, password: str) -> bytes:

@@ -1,4 +1,6 @@
-"""Builds TLS contexts for listeners and clients from Kafka's ``ssl.*`` configs. Listener prefixes must already be removed."""
+"""Builds TLS contexts for listeners and clients from Kafka's ``ssl.*`` configs. The caller must strip any listener prefix from the config
+names.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reads the key store and trust store from Kafka's ``ssl.*`` configs, in PEM, PKCS #12 or JKS format.
+"""Reads the key store and trust store that Kafka's ``ssl.*`` configs specify. The stores can be in PEM, PKCS #12 or JKS format.
 
 Error messages say which config needs to be fixed, and never contain a password or key.
 """
@@ -142,8 +142,8 @@ class _Store:
         if declared not in (JKS, PKCS12, PEM):
             raise ConfigError(f"{prefix}.type", None, f"{prefix}.type must be JKS, PKCS12 or PEM, not {declared}.")
         self._type = self._detect_type()
-        # The configured store type only has to be right about whether the file is PEM. Java can open both JKS and PKCS #12 files with
-        # either of those two types configured.
+        # Check only for a mismatch between PEM and the binary formats. Java treats the JKS and PKCS12 store types as interchangeable when
+        # it opens a file.
         if (self._type == PEM) != (declared == PEM):
             raise self.error(f"the content is {self._type}, but the type is {declared}. Set {prefix}.type={self._type}")
 
@@ -291,8 +291,8 @@ class _Store:
         try:
             return pkcs12.load_pkcs12(self._data, self._password.encode() if self._password else None)
         except ValueError:
-            # Determine whether loading failed because of the private key or because of the store password. The store password is correct if
-            # the certificates can be decrypted with it, but not with a deliberately wrong password.
+            # Determine whether the private key or the store password caused the failure. Try to decrypt the certificates twice: with the
+            # store password, and with a deliberately wrong password. If only the first attempt succeeds, the store password is correct.
             if marked_certificates(self._data, self._password or "") and marked_certificates(self._data, f"not {self._password}") is None:
                 why = (
                     "its key has a separate password or is a DSA key. Unlike Java, KafkaLab requires an RSA or EC key with the same "

@@ -12,8 +12,8 @@ from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey, ZkBrokerLevel
 from kafkalab.lab.attached.survey import BrokerSurvey
 
 SILENT_AFTER_MS: Final = 5_000
-"""A quorum voter that has not fetched within this time is no longer shown as a follower. Healthy followers fetch twice per second even when
-idle.
+"""If a quorum voter has not fetched within this time, it is no longer shown as a follower. A healthy follower fetches twice per second,
+even when idle.
 """
 
 
@@ -24,7 +24,8 @@ def survey_controller(survey: BrokerSurvey) -> None:
     """
     partitions = [partition for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, METADATA_QUORUM, "topics") for partition in topic.partitions]
     for quorum in survey.granted(ApiKey.DESCRIBE_QUORUM, partitions):
-        # The local clock may differ from the quorum leader's clock. Take the current time from the leader's own entry in the voter list.
+        # The local clock may differ from the quorum leader's clock. Use the leader's time instead, which is the timestamp in its own entry
+        # in the voter list.
         now_ms = max((voter.last_fetch_timestamp for voter in quorum.current_voters), default=-1)
         for voter in quorum.current_voters:
             leads = voter.replica_id == quorum.leader_id

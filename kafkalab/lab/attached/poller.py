@@ -122,12 +122,13 @@ class Poller:
             self._min_isr, self._settings_due_s = {}, time.monotonic() + SETTINGS_INTERVAL_S
         topics = self._poll_node(None, partial(survey_topics, metadata=metadata, moves=of_controller, min_isr=self._min_isr))
         if topics.failure:
-            # The queried broker just failed. Retry, so that the client either uses another broker or detects that the cluster is down.
+            # The broker that was being polled has just failed. Retry, so that the client either switches to another broker or detects that
+            # the cluster is down.
             survey_topics(topics, metadata, of_controller, self._min_isr)
         levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, _OF_CONTROLLERS)}
         brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
-        # Merge the results from failed brokers first, because they are stale. If a group has moved to a new coordinator, that coordinator's
-        # results then take precedence.
+        # Results from failed brokers are stale, so merge them first. If a group has moved to a new coordinator, that coordinator's results
+        # then overwrite the stale ones.
         for survey in sorted(brokers.values(), key=lambda survey: not survey.failure):
             levels |= survey.levels
         at_ms = time.time() * 1000

@@ -19,7 +19,8 @@ _CONSUMER: Final = -1
 _DEBUGGING_REPLICA_ID: Final = -2
 """Kafka's debugging replica id for ListOffsets requests.
 
-With this id, followers also respond, and the latest offset is the log end offset instead of the high watermark.
+With this id, followers respond to the request as well as the leader. The latest offset in the response is then the log end offset, not the
+high watermark.
 """
 
 

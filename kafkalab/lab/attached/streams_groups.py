@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 def streams_facts(group: StreamsGroupDescribeResponse.Group) -> StreamsFacts:
     """Convert a group in a StreamsGroupDescribe response to :class:`StreamsFacts`.
 
-    The response does not include statuses or task counts. The task counts are derived from the target assignment.
+    The response does not include statuses or task counts, so the task counts are derived from the target assignment.
     """
     counts = {name: number + 1 for name, number in sorted(task for member in group.members for task in tasks_in(member.target_assignment))}
     parts = () if group.topology is None else group.topology.subtopologies or ()

@@ -83,7 +83,7 @@ def _session(admin: AdminClient, what: str, timeout_s: float) -> Iterator[KafkaC
 def _await_brokers(admin: AdminClient, acl: Acl, *, exists: bool) -> None:
     from kafkalab.client.acls import knows_change
 
-    # The ACL change is already committed. Do not fail the command just because a broker cannot reach the controllers and has not applied
-    # the change yet.
+    # The ACL change is already committed. A broker that cannot reach the controllers will not have applied the change yet, but that is no
+    # reason to fail the command.
     with suppress(HostError):
         admin.wait_until_applied("The change", lambda broker: knows_change(broker, acl, exists=exists), SPREAD_TIMEOUT_S)

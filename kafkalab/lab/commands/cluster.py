@@ -224,7 +224,7 @@ class ClientCommands(WireCommands, AclCommands):
     ) -> None:
         """Elect the preferred leader for one partition, one topic or the whole cluster.
 
-        :param unclean: elect any live replica for partitions that have no leader. Records missing from that replica are lost.
+        :param unclean: if a partition has no leader, elect any live replica. Records that the elected replica does not have are lost.
         """
         from kafkalab.client.reassignments import elect_leaders
 
@@ -389,7 +389,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     def break_disk(self, node_id: NodeId, directory: int | None = None, *, kind: DiskKind = "broken") -> None:
         """Simulate a disk failure on a node. The kind of failure is ``broken`` (reads and writes fail), ``read_only`` or ``vanished``.
 
-        Log directories are numbered from 1. A broker with several log directories keeps running unless the first one fails.
+        Log directories are numbered from 1. A broker with several log directories survives the failure of any directory except the first.
         """
         if kind == "full":
             raise HostError(translatable("This command cannot simulate a full disk. Use fill_disk instead."))
@@ -449,8 +449,8 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     def lose(self, a: Party, b: Party, probability: float, *, one_way: bool = False) -> None:
         """Drop packets between two endpoints with the given probability. With ``one_way``, only packets from ``a`` are dropped.
 
-        As in TCP, a dropped packet is retransmitted after 200 ms, then 400 ms and so on up to 120 s, and later data on the connection waits
-        for it. If a packet is dropped 16 times (about 15 minutes), the connection is closed.
+        As in TCP, a dropped packet is retransmitted after 200 ms. The delay doubles with each attempt, up to 120 s. Later data on the
+        connection is held back until the packet gets through. If a packet is dropped 16 times (about 15 minutes), the connection is closed.
         """
         self._links.lose(a, b, probability, one_way=one_way)
 

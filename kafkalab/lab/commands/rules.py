@@ -95,7 +95,7 @@ class RuleCommands:
     ) -> AddedRule:
         """Add a rule that injects a fault into requests that match all of the given conditions. If several rules apply, the first one wins.
 
-        :param api: an API name, such as ``Produce``. None matches every API that supports the effect and the conditions.
+        :param api: an API name, such as ``Produce``. If None, the rule applies to every API that supports the rule's effect and conditions.
         :param app: an application name, such as ``billing.py``.
         :param client: a client id.
         :param from_nodes: match requests from nodes instead of clients.
@@ -106,7 +106,7 @@ class RuleCommands:
         :param corrupt: flip a bit in a fetched batch. The log is not changed.
         :param hold: hold the request until :meth:`release` or :meth:`fail_held` is called.
         :param expire: remove the member from its group when it sends a heartbeat.
-        :param fence: fence the producer just before its transaction ends, by giving its transactional id to another producer.
+        :param fence: fence the producer just before its transaction ends. This is done by giving its transactional id to another producer.
         :param after_work: process the request first, and only then return the error, delay the response or close the connection.
         :param after: skip this many matching requests first.
         :param times: the maximum number of times the rule is triggered, across all nodes. None means no limit.

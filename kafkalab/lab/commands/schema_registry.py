@@ -21,7 +21,7 @@ class RegistryControl(Protocol):
 
 
 class SchemaRegistryCommands:
-    """Commands for the schema registry. If the cluster has a data directory, the registry stays enabled or disabled across restarts."""
+    """Commands for the schema registry. A cluster with a data directory remembers across restarts whether the registry is enabled."""
 
     def _own_registry(self) -> RegistryControl:
         raise NotImplementedError
@@ -30,8 +30,8 @@ class SchemaRegistryCommands:
     def start_schema_registry(self, *, port: int | None = None, timeout: float = STOP_TIMEOUT_S) -> str:
         """Start the schema registry if it is not running, and return its URL.
 
-        :param port: the port to listen on. 0 picks a free port, and None reuses the previous port. If there is no previous port, the
-            registry uses 8081 if the brokers have fixed ports, and a free port otherwise.
+        :param port: the port to listen on. 0 picks a free port, and None reuses the previous port. Without a previous port, the default is
+            8081 for a cluster with fixed broker ports, and a free port for any other cluster.
         """
         check_types(HostError, int | None, port=port)
         check_port(port or 0)

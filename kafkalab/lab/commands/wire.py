@@ -169,7 +169,9 @@ class WireCommands:
         menu=GROUP,
     )
     def remove_members(self, group: str, member: str | None = None, *, timeout: float = TIMEOUT_S) -> list[str]:
-        """Remove group members by member id, instance id or client id (all members by default), and return their member ids."""
+        """Remove members from a group, and return their member ids. Members can be selected by member id, instance id or client id. By
+        default, all members are removed.
+        """
         from kafkalab.client.groups import remove_members
 
         with self._admin.session(translatable("Removing members from group {group!r}").format(group=group), timeout) as client:

@@ -54,7 +54,8 @@ def has_listeners(config: Mapping[str, str]) -> bool:
 
 
 def with_derived_listeners(config: Mapping[str, str], *, host: str | None, advertised_host: str | None) -> dict[str, str]:
-    """Return the config with a listener added for each advertised listener. ``host`` and ``advertised_host`` are applied to the result.
+    """Return a copy of the config that has a listener for every advertised listener. The ``host`` and ``advertised_host`` overrides are
+    then applied to the listeners.
 
     KafkaLab sets up its own listeners for traffic between nodes, so the container's configs for those listeners are dropped.
 
@@ -97,8 +98,8 @@ def _reachable(told: Sequence[Named], bound_host: str, advertised_host: str | No
     if advertised_host is not None:
         has_others = not all(is_loopback(listener.host) for listener in told)
         return [listener if has_others and is_loopback(listener.host) else replace(listener, host=advertised_host) for listener in told]
-    # Keep container host names if local clients already have another advertised address to use, or if the listeners are reachable from
-    # other machines.
+    # Keep advertising the container host names in two cases: local clients already have another advertised address to use, or the listeners
+    # are reachable from other machines.
     keeps_names = has_local or not is_loopback(bound_host)
     own = "" if is_wildcard(bound_host) else bound_host
     return [listener if keeps_names and not is_wildcard(listener.host) else replace(listener, host=own) for listener in told]

@@ -55,7 +55,8 @@ def parse_variables(
 ) -> list[Property]:
     """Parse the contents of an env file, and return its variables.
 
-    :param expand: expands the references in a value. It receives the value, the known variables and the value's location.
+    :param expand: a function that expands variable references in a value. It is called with the value, the known variables and the value's
+        location.
     :raises ConfigError: if a line cannot be parsed.
     """
     found: list[Property] = []
@@ -102,7 +103,8 @@ def read_text(path: Path) -> str:
     try:
         text = data.decode(encoding_of(data))
     except UnicodeDecodeError:
-        # Fall back to Latin-1, as for server.properties, so that a comment in a legacy encoding does not cause an error.
+        # Fall back to Latin-1, so that a comment in a legacy encoding does not cause an error. The same fallback is used for
+        # server.properties.
         text = data.decode("iso-8859-1")
     return re.sub(r"\r\n?", "\n", text)
 

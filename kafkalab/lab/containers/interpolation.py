@@ -17,8 +17,8 @@ def interpolate(text: str, known: Mapping[str, str], place: str, on_unset: Calla
     """Expand the variable references in ``text``. Incomplete references and all other text are left unchanged.
 
     :param place: the location of the text, for error messages.
-    :param on_unset: called for each variable that has neither a value nor a default. The variable name is passed only if the reference uses
-        braces, because a bare ``$NAME`` may actually be part of a password.
+    :param on_unset: called for each variable that has neither a value nor a default. The callback receives the variable's name only for the
+        ``${NAME}`` form, because a bare ``$NAME`` may actually be part of a password.
     :raises ConfigError: if a required variable is not set, or the result is too large.
     """
     closing = _closing_braces(text)

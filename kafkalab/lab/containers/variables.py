@@ -1,7 +1,7 @@
 """Translates a Kafka container's environment variables into configs for a local cluster.
 
-The Apache and Confluent images use names like ``KAFKA_NUM_PARTITIONS``, Bitnami's uses ``KAFKA_CFG_NUM_PARTITIONS``, and wurstmeister's
-adds ``KAFKA_CREATE_TOPICS``. Hosts and paths in the values refer to the container, not to this machine.
+The Apache and Confluent images use variable names like ``KAFKA_NUM_PARTITIONS``. The Bitnami image uses ``KAFKA_CFG_NUM_PARTITIONS``, and
+the wurstmeister image adds ``KAFKA_CREATE_TOPICS``. Hosts and paths in the values refer to the container, not to this machine.
 """
 
 from __future__ import annotations
@@ -97,8 +97,8 @@ def read_container(
 
 
 def _warn_ignored_nodes(sources: Sequence[Source], on_zookeeper: bool) -> None:
-    """Warn if the env files describe a ZooKeeper setup or several brokers. Neither has any effect, because env files can only set configs
-    that all brokers share.
+    """Warn if the env files describe a ZooKeeper setup or several brokers. Env files cannot change the cluster's topology. They can only
+    set configs that all brokers share.
     """
     node_ids: dict[str, None] = {}
     for path, found in sources:
@@ -216,7 +216,7 @@ def _old_listener(variables: Mapping[str, str], settings: Mapping[str, str]) -> 
 def _users(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[str, str]:
     """Convert Bitnami's user and password variables to JAAS configs for each SASL listener.
 
-    The PLAIN config lists all users. The SCRAM configs contain the first user's credentials as the broker's own login.
+    The PLAIN config lists all users. The SCRAM configs contain only the first user's credentials, which the broker itself uses to log in.
     """
     if not variables.get(_USERS):
         return {}

@@ -16,7 +16,7 @@ from kafkalab.engine.common.config import ConfigError
 NAME: Final = r"[A-Za-z_][\w.-]*"
 _DOUBLE_QUOTED: Final = r'"(?:[^"\\]|\\[\s\S])*"'
 _OWN_LINE: Final = rf"(?:\#|-[ \t]|(?:{NAME}|<<)[ \t]*:(?:\s|\Z)|[A-Z_][A-Z0-9_]*=)"
-"""Matches the start of a line that cannot be a continuation of the previous value, however the line is indented."""
+"""Matches the start of a line that can never continue the previous value, regardless of its indentation."""
 _ENTRY: Final = re.compile(
     rf"""
     ^[ \t]*(?:export[ \t]+)?{NAME}[ \t]*=[ \t]*(?:{_DOUBLE_QUOTED}|'(?:[^'\\]|\\[\s\S])*')
@@ -56,8 +56,8 @@ def _line_of(entry: re.Match[str]) -> str:
     if plain is not None:
         plain = " ".join(_COMMENT.sub("", line).strip() for line in plain.split("\n")).strip()
         if name is None and re.match(rf"""{NAME}=["']""", plain):
-            # Treat NAME="value" as .env syntax. Compose would keep the quotes as part of the value, but users never intend that for a
-            # broker config.
+            # Strip the quotes from NAME="value", as in a .env file. Compose would keep the quotes as part of the value, but users never
+            # intend that for a broker config.
             return plain
         if name is not None and plain in ("", "~", "null"):
             return name
@@ -70,7 +70,7 @@ def _line_of(entry: re.Match[str]) -> str:
 
 
 def _unquoted(quoted: str) -> str:
-    """Strip the quotes from a YAML scalar. The result contains only escape sequences that are valid in both double-quoted YAML and ``.env``
+    """Strip the quotes from a YAML scalar. Any escape sequences in the result are valid both in double-quoted YAML and in ``.env``
     values.
     """
     if quoted.startswith("'"):

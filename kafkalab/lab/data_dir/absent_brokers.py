@@ -1,4 +1,6 @@
-"""Finds the brokers that exist in a data directory but will not be started, and the partitions that are unavailable as a result."""
+"""Finds the brokers that exist in a data directory but will not be started. Also finds the partitions that are unavailable without those
+brokers.
+"""
 
 from __future__ import annotations
 

@@ -91,8 +91,8 @@ def maven_repository() -> MavenRepository:
 def _parse(data: bytes) -> ElementTree.Element:
     """Parse Maven's ``settings.xml``.
 
-    Try to decode the file as Unicode before trusting the encoding in its XML declaration, because PowerShell saves files as UTF-16 without
-    updating the declaration.
+    Try the Unicode encodings first, and then the encoding in the XML declaration. The declaration can be wrong, because PowerShell saves
+    files as UTF-16 without updating it.
     """
     try:
         return ElementTree.fromstring(decode_text(data).lstrip())

@@ -27,8 +27,8 @@ TIMEOUT_S: Final = 30.0
 ANSWER_BYTES_MAX: Final = 16 << 20
 RETRY_PAUSE_S: Final = 0.25
 _FORWARDING_FAILED: Final = ("IO Error trying to forward REST request", "Error trying to forward REST request")
-"""Prefixes of the error messages that a Connect worker returns when it cannot reach the group leader. The HTTP status does not identify
-this error, because it is a generic 500.
+"""Prefixes of the error messages that a Connect worker returns when it cannot reach the group leader. The message has to be checked because
+the HTTP status is a generic 500.
 """
 
 
@@ -76,7 +76,8 @@ def connector_path(name: str, rest: str = "") -> str:
 def check_connector_name(name: str) -> None:
     """Reject a connector name that cannot be used in a REST URL.
 
-    Connect would create such a connector, but the web server in Kafka 4.3 would then reject requests for it.
+    Connect would accept such a name when the connector is created. However, the web server in Kafka 4.3 would reject later requests for
+    that connector.
 
     :raises ValueError: if the name cannot be used in a URL.
     """

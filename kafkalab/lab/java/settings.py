@@ -42,8 +42,8 @@ def worker_settings(group: str, plugins: Path, replicas: int, security: Mapping[
         "plugin.path": str(plugins),
         # Scanning for plugins that have no manifest takes several seconds, so skip the scan if the plugin directory is empty.
         "plugin.discovery": "hybrid_warn" if any(plugins.iterdir()) else "service_load",
-        # Use short intervals, so that users do not have to wait long to see offsets committed or a dead worker's tasks reassigned. Kafka's
-        # defaults are one minute and five minutes, respectively.
+        # Shorten the offset commit interval and the delay before a dead worker's tasks are reassigned, so that users see results quickly.
+        # Kafka's defaults are one minute and five minutes, respectively.
         "offset.flush.interval.ms": "1000",
         "scheduled.rebalance.max.delay.ms": "10000",
         **{prefix + key: value for prefix in ("", "producer.", "consumer.", "admin.") for key, value in security.items()},

@@ -145,7 +145,8 @@ class SupervisedProgram:
                         self._become_ready()
 
     def _become_ready(self) -> None:
-        # The process recovered from any earlier exception, so do not report that exception as the cause of a later exit.
+        # The process is ready, so it has recovered from any earlier exception. Clear that exception, so that it is not blamed if the
+        # process exits later.
         self._cause = ""
         self._enter(JavaState.RUNNING)
 
@@ -156,8 +157,8 @@ class SupervisedProgram:
         with self._changed:
             self._tree = None
             if status > 128:
-                # The process was killed by a signal, so the last logged exception is not the cause of the exit. That exception could have
-                # come from any connector.
+                # The process was killed by a signal, so do not report the last logged exception as the cause. It could be an unrelated
+                # error from any connector.
                 self._cause = ""
             text = translatable("{program} exited with status {status}.")
             self._enter(*self._ordered_end or (JavaState.FAILED, self._failure(text, status=status)))

@@ -14,7 +14,7 @@ from kafkalab.engine.telemetry.ring import CapturedBatch, RowChunk, size_of
 WAITING_BYTES_MAX: Final = 32_000_000
 """The maximum size of the captured requests that are queued for the cluster host. Above this limit, the oldest requests are dropped.
 
-The queue grows while the host is not reading, for example when it is stopped at a breakpoint.
+The queue grows whenever the host process stops reading, for example while that process is paused at a breakpoint.
 """
 WAITING_REPORTS_MAX: Final = 1_200
 """The maximum number of queued ledger reports. This is enough for ten minutes of activity."""

@@ -21,8 +21,8 @@ class DiskControl:
         self._supervisor = supervisor
 
     def set_fault(self, node_id: int, directory: int | None, kind: str, free_bytes: int = 0) -> None:
-        """Simulate a full, broken, read-only or missing disk for one log directory (numbered from 1) or for all of a node's log
-        directories.
+        """Simulate a full, broken, read-only or missing disk. The fault can affect one of the node's log directories or all of them.
+        Directories are numbered from 1.
 
         :raises HostError: if the node, directory or fault kind is unknown, or if ``free_bytes`` is negative.
         """

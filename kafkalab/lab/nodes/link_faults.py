@@ -86,7 +86,9 @@ class LinkControl:
         self._change(self._pairs(a, b), both_ways=not one_way, bytes_per_second=float(bytes_per_second))
 
     def heal(self, a: Party | None, b: Party | None) -> None:
-        """Clear the network faults between two endpoints, on all links to and from one endpoint, or across the whole cluster."""
+        """Clear network faults. Depending on the arguments, this heals the link between two endpoints, all of one endpoint's links, or
+        every link in the cluster.
+        """
         parties = [frozenset(self._ends(party)) for party in (a, b) if party is not None]
         with self._commands:
             healed = [direction for direction in self._faults if _connects(direction, parties)]

@@ -27,9 +27,10 @@ TERMINATED_STOP_TIMEOUT_S: Final = 30.0
 TELEMETRY_INTERVAL_S: Final = 0.005
 SWITCH_INTERVAL_S: Final = 0.0005
 ENDING_CALLS: Final = frozenset({"stop", "power_loss"})
-"""The RPC calls that each get their own thread. All other calls are handled one at a time.
+"""Each of these RPC calls runs in its own thread. All other calls are handled one at a time.
 
-These calls are slow. Running them in separate threads also lets a simulated power loss interrupt a shutdown that is in progress.
+Separate threads are used because stopping a node and simulating a power loss are slow. They also allow a power loss to interrupt a shutdown
+that is in progress.
 """
 
 

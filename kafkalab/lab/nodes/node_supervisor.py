@@ -46,7 +46,7 @@ START_TIMEOUT_S: Final = 60.0
 QUICK_STOP_TIMEOUT_S: Final = 5.0
 """The shutdown timeout when no quorum is available. It is short because leadership cannot be transferred without a quorum."""
 _CAN_LISTEN_ON_RESERVED_PORT: Final = sys.platform == "linux"
-"""Whether a node can listen on a port while the socket that the cluster host uses to reserve the port is still open.
+"""Whether a node can listen on a port that is still reserved. The cluster host reserves a port by keeping a socket bound to it.
 
 Only Linux allows this. On other systems, the host must release the port first, so another process could take it before the node does.
 """
@@ -385,8 +385,8 @@ class NodeSupervisor:
     def _shutdown_order(self, nodes: Sequence[SupervisedNode]) -> Iterator[tuple[Sequence[SupervisedNode], float, bool]]:
         """Yield groups of nodes to stop together. The order ensures that no node is left waiting for one that has already stopped.
 
-        Each item contains the nodes, their shutdown timeout, and whether they should transfer leadership. The last group cannot transfer
-        leadership.
+        Each group is yielded as (nodes, shutdown timeout, whether to transfer leadership). The last group has no other nodes to transfer
+        leadership to.
         """
         active_id, _ = active_controller(self._hub.levels())
         active = [node for node in nodes if node.plan.node_id == active_id]

@@ -22,7 +22,7 @@ from kafkalab.lab.errors import HostError, RuleRejected
 
 WAIT_TIMEOUT_S: Final = 30.0
 WAIT_TIMEOUT_S_MAX: Final = 1e6
-"""The maximum supported timeout. It must not exceed the value that ``threading.TIMEOUT_MAX`` has on Windows."""
+"""The maximum supported timeout. It must not exceed ``threading.TIMEOUT_MAX`` on Windows."""
 SEED_MAX: Final = 9_999
 
 
@@ -215,7 +215,7 @@ class AddedRule:
         self._control.switch(self.id, is_on=on)
 
     def remove(self) -> None:
-        """Remove the rule if it still exists, releasing any requests it holds or delays."""
+        """Remove the rule if it still exists. Any requests that the rule is holding or delaying are released."""
         self._control.remove(self.id, must_exist=False)
 
     def wait(self, hits: int = 1, timeout: float = WAIT_TIMEOUT_S) -> None:

@@ -23,7 +23,7 @@ class Runner(Protocol):
     on_exit: Callable[[str | None], None] | None
     """Called once when the node exits, possibly from another thread.
 
-    The argument is None if the node was stopped or killed, and the failure reason otherwise.
+    The callback receives the reason for the failure, or None if the node was stopped or killed.
     """
     referee: Referee | None
     """The callback that decides which fault rule fires for a matching request. It must be set before the node starts, and may be called

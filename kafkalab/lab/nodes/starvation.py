@@ -22,14 +22,16 @@ from kafkalab.lab.nodes.node_supervisor import wall_ms
 SLEEP_S: Final = 0.2
 RECENT_MS: Final = 3_000.0
 LOST_MAX_MS: Final = 1_000.0
-"""The nodes are considered starved of CPU if the scheduling delays within ``RECENT_MS`` add up to this value.
+"""The threshold for CPU starvation. The nodes are considered starved if their total scheduling delay over the last ``RECENT_MS`` reaches
+this value.
 
-The total matters because a vote in a leader election must arrive within one second, and can be delayed several times along the way.
+The delays are summed because a single vote in a leader election can be delayed several times, and the vote must still arrive within one
+second.
 """
 RECOVERY_MS: Final = 10_000.0
 """How long the process must run without CPU starvation before it is considered to have recovered.
 
-This is longer than the broker session timeout, because a scheduling delay can cause a session to expire some time later.
+This period is longer than the broker session timeout, because a session can still expire some time after the starvation has ended.
 """
 
 

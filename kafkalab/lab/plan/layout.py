@@ -57,7 +57,9 @@ controller ids.
 """
 LOG_DIRS_MAX: Final = 16
 OWN_LISTENER_PORT_OFFSET: Final = 10_000
-"""A broker's extra listener for local clients uses the broker's main port plus this offset, if that port is available."""
+"""The offset from a broker's main port to the port of its extra listener for local clients. It applies only if the resulting port is
+available.
+"""
 
 THIS_DIRECTORY: Final = "."
 _CLUSTER_ID: Final = re.compile(r"[\w.+/=-]{1,255}", re.ASCII)
@@ -80,8 +82,8 @@ class NodePlan:
     has_joined: bool = False
     """Whether the node was added after the cluster was created.
 
-    An added node is always started, regardless of the node counts in the options. An added controller reads the voters from the metadata
-    log.
+    Such a node is always started, regardless of the node counts in the options. If it is a controller, it reads the voter set from the
+    metadata log.
     """
     has_left: bool = False
     """Whether the node was removed from the cluster. A removed node is never started again, and its id is not reused."""
@@ -205,7 +207,8 @@ class ClusterPlan:
     def mode_of_new_brokers(self) -> MetadataMode:
         """The metadata mode for newly added brokers.
 
-        This is the mode of the broker that is furthest along in the migration, so adding a broker never undoes any progress.
+        A new broker uses the same mode as the broker that is furthest along in the migration, so adding a broker never sets the migration
+        back.
         """
         if all(node.has_left for node in self.zookeepers):
             return MetadataMode.KRAFT
@@ -214,9 +217,10 @@ class ClusterPlan:
 
     @property
     def peers(self) -> dict[int, Address]:
-        """Local addresses for reaching brokers that advertise an external address on their inter-broker listener.
+        """Maps broker ids to local addresses. Covers the brokers whose inter-broker listener advertises an external address.
 
-        A broker is omitted if its advertised port differs from its listening port, because its traffic is meant to go through a proxy.
+        A broker is omitted if its advertised port differs from its listening port. Different ports indicate that connections are meant to
+        go through a proxy.
         """
         found = {}
         for node in self.brokers:
@@ -350,7 +354,8 @@ def plan(
     """Compute the layout of the new or existing cluster in a data directory, and write it to ``cluster.json``.
 
     :param racks: rack names, assigned round-robin in broker id order. An empty string means no rack. If omitted, brokers keep their racks.
-    :param left_by_kafka: the Apache Kafka node found in the directory. This node is started unchanged, regardless of the other options.
+    :param left_by_kafka: the existing node, if the data directory was created by Apache Kafka. This node is started unchanged, regardless
+        of the other options.
     :param cluster_id: the required cluster id. If None, the stored id is used or a new one is generated.
     :param node_options: explicit per-node options, which override the node counts and the default consecutive ports.
     :raises PortInUse: if another process is using a configured port.
@@ -533,8 +538,8 @@ def _broker_listeners(
 
 
 def _with_port(asked: Endpoint, port: int, above: int = 0) -> Endpoint:
-    """Return a copy of the listener with its port set to ``port``. If the listener has a separate advertised port, ``above`` is added to
-    the advertised port.
+    """Return a copy of the listener with its port set to ``port``. If the listener advertises a different port, the advertised port is
+    increased by ``above``.
     """
     moved = asked.moved_to(port)
     if moved.advertised is None or moved.advertised[1] == port:
@@ -590,7 +595,7 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
 
 
 def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, count: int, rng: Random) -> ClusterPlan:
-    """Add the KRaft controllers for a migration to the plan and to ``cluster.json``.
+    """Plan the KRaft controllers that a migration needs, and save them in ``cluster.json``.
 
     :raises HostError: if ``count`` is out of range or a port is in use.
     """

@@ -1,7 +1,8 @@
 """The parent side of RPC to a child process.
 
-Messages use the child's stdin and stdout (see :mod:`kafkalab.lab.processes.frames`), and the child logs to this process's
-stderr. The child side is :mod:`kafkalab.lab.processes.parent_link`. If this process dies, the child reads EOF and exits.
+Messages are exchanged over the child's stdin and stdout (see :mod:`kafkalab.lab.processes.frames`). The child writes its log to this
+process's stderr. The child's end of the connection is implemented in :mod:`kafkalab.lab.processes.parent_link`. If this process dies, the
+child reads EOF and exits.
 """
 
 from __future__ import annotations

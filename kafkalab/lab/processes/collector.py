@@ -26,8 +26,8 @@ def collect_rarely() -> None:
 
 @contextmanager
 def collecting_rarely() -> Iterator[None]:
-    """Run the garbage collector less often within the ``with`` block. This does not call :func:`gc.freeze`, because the process does other
-    work afterwards.
+    """Run the garbage collector less often within the ``with`` block. :func:`gc.freeze` is not used, because the process goes on to other
+    work after the block and should then collect garbage normally.
     """
     before = gc.get_threshold()
     gc.set_threshold(*THRESHOLDS)

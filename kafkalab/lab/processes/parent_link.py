@@ -64,7 +64,9 @@ class ParentLink:
         return self._inbox.get()
 
     def end(self, reason: LinkEnd) -> None:
-        """Ask the process to exit. :meth:`take` first returns the calls that are already queued, and then returns ``reason``."""
+        """Ask the process to exit. Calls that are already queued are still handled: :meth:`take` returns them before it returns
+        ``reason``.
+        """
         self._inbox.put(reason)
 
     def execute(self, call: RemoteCall, act: Callable[[], Any]) -> None:

@@ -35,8 +35,8 @@ class ProcessTree:
             stdout=output,
             stderr=output,
             process_group=None if self._shares_terminal else 0,
-            # Without this flag, Windows opens a console window for the child if the parent has no console. If the parent does have a
-            # console, the child would share it and receive Ctrl+C.
+            # Without this flag, a child process on Windows would share its parent's console and receive Ctrl+C. If the parent had no
+            # console, Windows would open a console window for the child.
             creationflags=0 if output is None else getattr(subprocess, "CREATE_NO_WINDOW", 0),
         )
         self.pid = self._process.pid

@@ -58,7 +58,9 @@ if sys.platform == "win32":
 
         def handle(event: int) -> bool:
             if event in (CTRL_C_EVENT, CTRL_BREAK_EVENT):
-                return False  # Ctrl+C and Ctrl+Break are delivered as signals and do not terminate the process.
+                # Leave Ctrl+C and Ctrl+Break to the signal handlers. Unlike the other events, they do not make Windows terminate the
+                # process.
+                return False
             stop_first()
             return True
 

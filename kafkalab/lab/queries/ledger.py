@@ -71,6 +71,6 @@ class LedgerAccess(ClientFindings):
 
     @query(read_only=False)
     def clear_ledger(self) -> None:
-        """Reset all counts to 0. Records written before the reset are not counted if they are lost later."""
+        """Reset all counts to 0. If a record that was written before the reset is lost later, the loss is not counted."""
         self.flush_telemetry()
         self._ledger.clear()

@@ -28,5 +28,7 @@ class LogQueries:
 
     @query()
     def read_batch(self, node_id: int, topic: str, partition: int, offset: int) -> LogPiece:
-        """Read the batch that contains an offset from one replica's local log. Returns its bytes, file, file position and index entry."""
+        """Read the batch that contains the given offset, using one replica's local log. Return the batch's bytes, its file and position,
+        and its index entry.
+        """
         return self._logs.batch(node_id, topic, partition, offset)

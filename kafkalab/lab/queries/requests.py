@@ -69,7 +69,7 @@ class CapturedRequests:
         :param client: a client id.
         :param app: an application name, such as ``billing.py``.
         :param where: a filter, such as ``error:any latency>100``.
-        :param connections: also include an entry for each time a connection was opened or closed.
+        :param connections: also include connection open and close events.
         :raises HostError: if request capture is disabled, the API is unknown or the filter is invalid. In the last two cases, the message
             suggests the closest match.
         """

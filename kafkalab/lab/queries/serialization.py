@@ -114,7 +114,9 @@ def encode(value: object) -> bytes:
 
 
 def decode_result(query: Command | Query, body: bytes) -> Any:
-    """Decode the JSON result of a command or query. Partition keys and the classes in ``_CONVERSIONS`` keep their JSON form."""
+    """Decode the JSON result of a command or query. Dictionary keys that identify partitions are left in their JSON form, as are values
+    whose class is listed in ``_CONVERSIONS``.
+    """
     return _python_value(msgspec.json.decode(body, type=result_type(query)))
 
 

@@ -53,7 +53,8 @@ class StateQueries:
     def wait_for_leader(self, topic: str, partition: int = 0, *, other_than: int | None = None, timeout: float = READY_TIMEOUT_S) -> int:
         """Wait until the partition's leader is a running broker, and return that broker's id.
 
-        A killed leader stays in the metadata until its session expires, so this also waits for the failover.
+        A killed broker remains the leader in the metadata until its session expires. In that case, this method waits until the failover has
+        completed.
 
         :param other_than: a broker to ignore, such as a leader that was isolated but is still running.
         :raises HostError: on timeout. The message says why there is no leader.

@@ -1,7 +1,8 @@
 """The child process that runs a whole cluster. It is separate from the UI process, so busy nodes cannot slow down rendering.
 
-:class:`~kafkalab.lab.remote.remote_host.RemoteClusterHost` starts the child and forwards calls to the child's cluster host. The child loads
-the engine without waiting for the first call, so the parent can save time by starting the child before reading the cluster options.
+:class:`~kafkalab.lab.remote.remote_host.RemoteClusterHost` starts the child process and forwards calls to the cluster host in that process.
+The child loads the engine as soon as it starts. The parent can therefore save time by starting the child first and then reading the cluster
+options.
 """
 
 from __future__ import annotations

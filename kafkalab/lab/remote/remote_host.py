@@ -1,8 +1,8 @@
 """The UI process's proxy for a cluster host that runs in a child process.
 
 The proxy has the same methods and raises the same errors as :class:`kafkalab.lab.host.ClusterHost`, but it does not load the engine. The
-child runs :mod:`kafkalab.lab.remote.host_process`. By the time a command returns, all telemetry emitted before the child's reply has
-reached this process.
+child process runs :mod:`kafkalab.lab.remote.host_process`. Any telemetry that the child emits before replying to a command reaches this
+process before the command returns.
 """
 
 from __future__ import annotations

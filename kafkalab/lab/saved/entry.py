@@ -27,8 +27,9 @@ _ENTRY_TYPES: Final = {
 _UNSAVED_OPTIONS: Final = ("cluster_id", "topics", "connect", "control", "schema_registry", "schema_registry_port", "schema_registry_host")
 """Options that are never saved, because they would have unwanted effects on later runs.
 
-``cluster_id`` would give a copied cluster the original's id. ``topics`` would re-create deleted topics. ``connect`` would require Java on
-every start. ``control`` would keep the control API exposed to the network. The schema registry's settings are saved in the data directory.
+If saved, ``cluster_id`` would give a copy of the cluster the same id as the original. ``topics`` would re-create deleted topics,
+``connect`` would require Java on every start, and ``control`` would keep the control API exposed to the network. The schema registry
+options are stored in the data directory instead.
 """
 _OPTION_TYPES: Final = {
     **{option.name: type(option.default) for option in fields(ClusterOptions) if option.name not in _UNSAVED_OPTIONS},
@@ -85,7 +86,8 @@ def to_json(entry: SavedCluster) -> str:
 
 
 def digest_of(entry: SavedCluster) -> str:
-    """Return a digest of the options as they would be read back from the entry's file.
+    """Return a digest of the entry's options. The options are first serialized and parsed again, so that they match what would be loaded
+    from the entry's file.
 
     Options with default values are excluded, so introducing a new option does not change existing digests.
     """

@@ -77,7 +77,7 @@ def folder_for(options: ClusterOptions, default_folder: Path) -> Path:
     """Return the data directory from the options, or the default directory.
 
     ZooKeeper mode has its own default directory, because a data directory is tied to the metadata mode that it was created with. Each
-    Compose file also gets its own directory, and gets a new one if its node layout changes.
+    Compose file also has its own directory. If the node layout in the file changes, a new directory is used.
     """
     if options.data_dir is None and options.compose_file:
         identity = ascii((options.compose_file, options.cluster_id, sorted((node.node_id, node.roles) for node in options.nodes)))
@@ -232,8 +232,8 @@ class Library:
         """Record when a cluster was opened and which options were used.
 
         The saved options are left unchanged if they came from a preset or if the user has edited them in the file. The Kafka version option
-        is saved only for clusters that come from a Compose file. For other clusters, a saved version would continue to restrict the API
-        versions available to clients in later runs.
+        is saved only for clusters that come from a Compose file. For other clusters, saving it would keep clients restricted to that
+        release's API versions in later runs.
         """
         stored = next((candidate for candidate in self.entries() if candidate.key == entry.key), None)
         if entry.options is not None and not entry.options.compose_file:

@@ -1,4 +1,4 @@
-"""Manages the directory that holds a cluster's keys and passwords. Only its owner can access it."""
+"""Manages the directory that holds a cluster's keys and passwords. Only the user who owns the directory can access it."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ def make_private_folder(folder: Path) -> None:
 
 
 def write_file(path: Path, content: bytes) -> None:
-    """Write a file in the security directory. CA certificates get permissions that keep them readable when they are copied or mounted
-    elsewhere.
+    """Write a file in the security directory. CA certificates are made world-readable, so that they can still be read when copied or
+    mounted elsewhere.
     """
     if not path.exists() or path.read_bytes() != content:
         descriptor, temporary = tempfile.mkstemp(".tmp", dir=path.parent)

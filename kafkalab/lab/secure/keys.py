@@ -28,7 +28,7 @@ from kafkalab.lab.secure.folder import AUTHORITY_KEY_FILE, make_private_folder, 
 _log = logging.getLogger(logger_name(__name__))
 
 TRUSTSTORE_PASSWORD: Final = "changeit"
-"""Java's default password. It need not be secret, because the trust store contains only a public certificate."""
+"""Java's default trust store password. It need not be secret, because the trust store contains only a public certificate."""
 _AUTHORITY_NAME: Final = "KafkaLab authority"
 _PASSWORD: Final = re.compile(r"""[^\x00-\x20\x7f-\U0010ffff"'\\]{1,200}""")
 """Matches a valid password. It allows only characters that all clients encode identically and that need no escaping in client configs."""

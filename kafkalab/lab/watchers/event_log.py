@@ -44,7 +44,7 @@ class EventLog:
         self._burst_ends_s = 0.0
         self._left_out: Counter[tuple[str, int]] = Counter()
         self._timer: threading.Timer | None = None
-        """The timer that logs the number of suppressed events when the rate limit interval ends."""
+        """A timer that fires at the end of the rate limit interval and logs how many events were suppressed."""
         self.is_cluster_stopping = False
         """Whether the cluster is shutting down. Every partition loses its leader during shutdown, and those events are not worth
         logging.

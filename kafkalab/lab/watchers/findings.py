@@ -143,8 +143,9 @@ class FindingsWatch:
         ledger = [self._ledger_updates.popleft() for _ in range(len(self._ledger_updates))]
         events: list[Event] = []
         levels: dict[LevelKey, Level | None] = {}
-        # The captured requests, the events and the current time must form a consistent snapshot, so retry if reading them took too long.
-        # Otherwise, the diagnostics could see a group member's removal but not its JoinGroup request, and would miss the problem.
+        # Retry if the reads took too long, because the captured requests, the events and the current time must form a consistent snapshot.
+        # With an inconsistent snapshot, the diagnostics could miss a problem by seeing a group member's removal without its JoinGroup
+        # request.
         for _ in range(READINGS_MAX):
             began_s, now_ms = time.monotonic(), time.time() * 1000
             update = ring.read(self._examiner.cursor)

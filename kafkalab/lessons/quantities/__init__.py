@@ -1,4 +1,4 @@
-"""The cluster values ("quantities") that lesson conditions and lesson text can read, with one module per subject. See
+"""The cluster values ("quantities") that can be used in a lesson's conditions and text. Each module covers one subject. See
 resources/manual/writing-lessons.md for the full list.
 """
 

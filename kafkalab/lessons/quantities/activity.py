@@ -28,7 +28,7 @@ def _filter(*terms: str) -> RequestFilter:
 
 @quantity("requests", "FILTER…", check=_filter)
 def requests(facts: Facts, *terms: str) -> Value:
-    """The number of client requests that match a filter, written in the syntax of the Requests page."""
+    """The number of client requests that match a filter. The filter syntax is the same as on the Requests page."""
     wanted = _filter(*terms)
     if "is:waiting" in terms:
         return len(wanted.select(facts.waiting_rows))

@@ -96,7 +96,7 @@ def _check_record(place: str, field: str, *terms: str) -> None:
 
 @quantity("record", "PLACE FIELD [FILTER…]", check=_check_record)
 def record(facts: Facts, place: str, field: str, *terms: str) -> Value:
-    """The value of a field in the latest record that matches the filter."""
+    """Find the latest record that matches the filter, and return the value of one of its fields."""
     return _FIELDS[field](found[-1]) if (found := _matches(facts, place, *terms)) else None
 
 

@@ -13,7 +13,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 
 Value = int | float | str | tuple[int | str, ...] | None
-"""A value that a lesson reads from the cluster. None means that the value does not exist."""
+"""A value that a lesson reads from the cluster, or None if there is no such value."""
 F = TypeVar("F", bound=Callable[..., Value])
 
 QUANTITIES: Final[dict[str, Quantity]] = {}

@@ -27,8 +27,8 @@ class CellTypes:
         self._first_text: dict[str, tuple[int, str]] = {}
         self._local: dict[str, tuple[int, str]] = {}
         self._grouped: dict[str, tuple[int, str] | None] = {}
-        """For each column, the first number whose dot could be a thousands separator, such as 1.234. Set to None once another value shows
-        that the dot is a decimal point.
+        """Maps each column to its first ambiguous number, such as 1.234, in which the dot could be a thousands separator. The entry becomes
+        None once another value shows that the column uses the dot as a decimal point.
         """
 
     def doubtful(self) -> dict[str, tuple[int, str]]:

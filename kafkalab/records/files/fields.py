@@ -1,4 +1,4 @@
-"""Builds records from JSON objects or CSV rows, using the field names of KafkaLab, kcat and other tools."""
+"""Builds records from JSON objects or CSV rows. Recognizes the field names used by KafkaLab, kcat and other tools."""
 
 from __future__ import annotations
 
@@ -56,8 +56,8 @@ def field_sources(written: tuple[str, ...]) -> Mapping[str, str]:
 
 
 def describes_record(written: Collection[str]) -> bool:
-    """Whether these field names describe a Kafka record. "value" and "timestamp" alone are not enough, because ordinary data such as sensor
-    readings can have them too.
+    """Whether these field names describe a Kafka record. A "value" field together with a "timestamp" field is not sufficient evidence,
+    because ordinary data such as sensor readings also uses these names.
     """
     names = set(map(field_name, written))
     return "value" in names and (len(written) == 1 or not names.isdisjoint(("key", "partition", "offset", "headers", "value_encoding")))
@@ -87,7 +87,9 @@ def content_of(data: Any, encoding: Any, chosen: Format) -> bytes | None:
 
 
 def headers_of(data: Any, text: Format = TEXT) -> Headers:
-    """Parse headers from a list of objects or pairs, an object, kcat's flat list, or a JSON string containing any of these."""
+    """Parse record headers. The input can be a list of objects, a list of pairs, a single object, or kcat's flat list. It can also be a
+    JSON string that contains any of these.
+    """
     try:
         if isinstance(data, str):
             data = read_json(data.strip() or "[]")
@@ -131,8 +133,8 @@ def partition_in(fields: Mapping[str, Any]) -> int | None:
 def timestamp_in(fields: Mapping[str, Any]) -> int | None:
     """Parse a timestamp given as epoch milliseconds or as a date and time.
 
-    A ten-digit number is interpreted as epoch seconds, unless the record has an offset field. That field indicates an export from Kafka,
-    where timestamps are always in milliseconds.
+    A ten-digit number is normally interpreted as epoch seconds. However, a record with an offset field was exported from Kafka, so its
+    timestamp is always interpreted as milliseconds.
     """
     text = _text(fields.get("timestamp"))
     if not text:
@@ -146,7 +148,7 @@ def timestamp_in(fields: Mapping[str, Any]) -> int | None:
         elif text.endswith("Z"):
             if (found_ms := (datetime.fromisoformat(text) - _START) // timedelta(milliseconds=1)) >= 0:
                 return found_ms
-        # parse_time returns 0 for any time before 1970, so accept a result of 0 only if the text contains the year 1970.
+        # parse_time also returns 0 for any time before 1970. A result of 0 is therefore valid only if the text contains the year 1970.
         elif _DATED.search(text) and ((found_ms := parse_time(text, 0)) or "1970" in text):
             return found_ms
     except ValueError:

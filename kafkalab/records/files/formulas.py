@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import Final
 
-# Some spreadsheets use semicolons or tabs as delimiters. They start a new cell at each such character, even inside quotes.
+# Some spreadsheet applications treat semicolons or tabs as delimiters, even inside quotes. A new cell can therefore start after any of
+# these characters.
 _CELL_START: Final = r"(^|[;\t\r\n])"
 _BEFORE_FORMULA: Final = "(?=['\" \u00a0\u3000]*[-=+@－＝＋＠])"
 _UNSAFE: Final = re.compile(_CELL_START + _BEFORE_FORMULA)

@@ -1,7 +1,7 @@
 """Reads records from a file: an export, JSON documents, a table, or lines of text.
 
-The file is read up to three times: to detect its layout, to validate the records, and to send them. Any ambiguity that the options do not
-resolve is reported in the :class:`Survey` instead of being resolved silently.
+The file is read up to three times: to detect its layout, to validate the records, and to send them. The importer does not silently guess.
+If the options leave something ambiguous, it reports the ambiguity in the :class:`Survey`.
 """
 
 from __future__ import annotations
@@ -94,7 +94,8 @@ class RecordFile:
     def check(self, progress: Callable[[int], None] = lambda count: None, limits: Limits | None = None) -> None:
         """Validate the file and populate ``survey``.
 
-        ``progress`` is called for each entry with the number of records checked so far, and may raise an exception to cancel.
+        ``progress`` is called once per entry. It receives the number of records checked so far, and can cancel the operation by raising an
+        exception.
 
         :raises FormatError: at the first invalid entry or the first record that the topic would reject. The message gives the line number.
         """
@@ -273,7 +274,7 @@ class RecordFile:
             raise
 
     def _string_columns(self, row: dict[str, str]) -> list[str]:
-        """Return the columns that look like numbers or booleans but must be strings according to the schema.
+        """Return the columns that the schema defines as strings, but whose values look like numbers or booleans.
 
         Return an empty list if the row does not match the schema even when those columns are read as strings.
         """

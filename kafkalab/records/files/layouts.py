@@ -23,8 +23,8 @@ _RESEMBLES: Final = translatable(
 
 
 def decide_for_table(table: tables.Table, options: ImportOptions, survey: Survey) -> None:
-    """Decide whether a table's rows are full records or only values. If they are records and the table has no column names, the columns are
-    named "key" and "value".
+    """Decide whether each row in a table represents a complete record or only a record's value. If the rows are complete records and the
+    columns have no names, name the columns "key" and "value".
     """
     is_unnamed = not table.header_row and not options.column_names
     if options.layout is RowLayout.AUTO:
@@ -44,7 +44,9 @@ def decide_for_table(table: tables.Table, options: ImportOptions, survey: Survey
 
 
 def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
-    """Treat the entries as full records if at least half of them look like records. Entries without a value are then rejected when read."""
+    """Decide whether the JSON entries are full records. They are treated as full records if at least half of them look like records. In
+    that case, any entry without a value is rejected when it is read.
+    """
     count = records = resembling = 0
     record_line = other_line = wrapping_line = 0
     has_only_values = True
@@ -98,11 +100,13 @@ def _is_record(names: tuple[str, ...]) -> bool:
 
 @lru_cache(maxsize=1024)
 def _resembles_record(names: tuple[str, ...]) -> bool:
-    """Whether the field names are ambiguous. For example, "value" and "timestamp" could describe a keyless record or a sensor reading."""
+    """Whether the field names might describe a Kafka record but could also be ordinary data. For example, "value" and "timestamp" fit both
+    a keyless record and a sensor reading.
+    """
     return len(names) > 1 and all(map(field_name, names))
 
 
 def _wraps_records(data: Any) -> bool:
-    """Whether the data wraps a list of records, like a REST proxy request body."""
+    """Whether the data is an object that contains a list of records, as in a REST proxy request body."""
     lists = [data.get(name) for name in ("records", "messages")] if isinstance(data, dict) else []
     return any(isinstance(items, list) and items and isinstance(items[0], dict) and _is_record(tuple(items[0])) for items in lists)

@@ -63,7 +63,7 @@ class Limits:
         )
 
     def check(self, record: NewRecord) -> bool:
-        """Check a record against the limits. Returns True if it fits the size limit only when compressed.
+        """Check a record against the limits. Returns True if the record must be compressed to fit within the size limit.
 
         :raises Refusal: if the topic would reject the record.
         """

@@ -32,7 +32,7 @@ class ImportOptions:
     encoding: str = "utf-8"
     """The encoding used if the file has no byte order mark."""
     key_field: str = ""
-    """The name of the field in the record value that supplies the record key."""
+    """The name of the field to use as the record key. The field is read from the record value."""
     key_format: FormatChoice = TEXT.choice
     value_format: FormatChoice = TEXT.choice
     keep_partitions: bool = True
@@ -108,7 +108,7 @@ class Survey:
     locale-formatted numbers. Locale-formatted numbers, such as 1,5, are kept as text.
     """
     doubts: list[tuple[Matter, str]] = field(default_factory=list)
-    """Assumptions about the file that may be wrong. The UI shows them as warnings, whereas the CLI rejects the file."""
+    """Uncertain assumptions that were made about the file. The UI shows them as warnings, whereas the CLI rejects the file."""
     notes: list[str] = field(default_factory=list)
     """Informational messages that need no decision from the user."""
 

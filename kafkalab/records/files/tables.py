@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     import _csv
 
 LINE_LENGTH_MAX: Final = 150_000_000
-"""The maximum line length in characters. It is large enough to hold the base64 encoding of the largest request that a broker accepts by
-default.
+"""The maximum line length in characters. A line of this length can hold the largest request that a broker accepts by default, even when it
+is encoded as base64.
 """
 DELIMITERS: Final = ",;\t|"
 _TITLE_ROWS_MAX: Final = 20
@@ -66,7 +66,7 @@ def has_record_header(head: Sequence[str]) -> bool:
 
 
 def is_likely_table(head: Sequence[str]) -> bool:
-    """Whether the file starts with at least two rows and all sampled rows have the same number of cells."""
+    """Whether a sample from the start of the file looks like a table. It must have at least two rows, all with the same number of cells."""
     for delimiter in DELIMITERS:
         sample = _sample(head, delimiter)
         if len(sample) > 1 and len({len(row.cells) for row in sample}) == 1 and len(sample[0].cells) > 1:
@@ -172,8 +172,8 @@ def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_
             table.delimiter = delimiter
             return
         widths = Counter(len(row.cells) for row in sample)
-        # Score the delimiter by the number of rows that it splits into the same number of cells. A comma in a single line is not enough
-        # evidence of a table.
+        # Score each delimiter by how consistently it splits the rows: count the largest set of rows that have the same number of cells. A
+        # comma in just one line does not make the file a table.
         scores[delimiter] = max(((count, width) for width, count in widths.items() if width > 1), default=(0, 0))
         if sample and len(sample[0].cells) == 1 and 2 * widths[1] > len(sample):
             scores[delimiter] = (0, 0)
@@ -220,8 +220,8 @@ def _shown(row: _Row) -> str:
 
 
 def _first_full_row(sample: Sequence[_Row]) -> _Row:
-    """Find the first row of the table itself, skipping any titles, export details and column group labels above it. Such rows are
-    recognized by having fewer non-empty cells than a typical row.
+    """Find the first row of the actual table. Titles, export details and column group labels may appear above it. These rows have fewer
+    non-empty cells than a typical row, and are skipped.
     """
     usual = Counter(row.filled for row in sample).most_common(1)[0][0]
     candidates = sample[:_TITLE_ROWS_MAX]
@@ -241,8 +241,8 @@ def _columns(header: _Row, below: Sequence[_Row]) -> Iterator[tuple[str, list[st
 def _looks_like_data(header: _Row, below: Sequence[_Row]) -> bool:
     """Whether the row that was taken to be the header looks like a data row.
 
-    A row looks like data if any of its cells resembles a number or appears again in the same column. The same applies if a cell differs
-    from the cells below it only in its digits.
+    A row looks like data if any of its cells resembles a number or matches a later cell in the same column. Differences in digits are
+    ignored, so ``user1`` matches ``user23``.
     """
 
     def shape(cell: str) -> str:
@@ -252,8 +252,8 @@ def _looks_like_data(header: _Row, below: Sequence[_Row]) -> bool:
 
 
 def _is_clearly_header(header: _Row, below: Sequence[_Row]) -> bool:
-    """Whether a row is clearly a header. This is true if one of its cells is a common column name, or is a word with number-like values
-    below it.
+    """Whether a row is clearly a header. The row must contain either a common column name, or a word at the top of an otherwise
+    numeric-looking column.
     """
 
     def is_usual(name: str) -> bool:

@@ -1,4 +1,4 @@
-"""Encodes and decodes keys and values as text, JSON, integers or hex, or with a schema."""
+"""Encodes and decodes keys and values. Supports text, JSON, integers, hex and schema-based formats."""
 
 from __future__ import annotations
 

@@ -110,8 +110,8 @@ def from_registry(text: str, references: Mapping[str, str]) -> Schema:
 
 
 def _nearby_schemas(path: Path) -> Iterator[str]:
-    """Yield the other schemas in a schema file's directory tree, nearest first. The search is limited, because the tree may be an entire
-    home directory.
+    """Yield the other schemas in a schema file's directory tree, nearest first. The search is bounded, because the tree could be as large
+    as the user's entire home directory.
     """
     folders, files_left, characters_left = [path.parent], FILES_MAX, SCHEMA_BYTES_MAX
     for folder in folders:

@@ -27,13 +27,13 @@ VALUE_CHARACTERS: Final = 8
 """The estimated number of characters that one value takes up in JSON, not counting its field name."""
 SHOWN_CHARACTERS_MIN: Final = 2_000_000
 SHOWN_CHARACTERS_PER_BYTE: Final = 64
-"""The number of JSON characters that decoding may produce per input byte. Together with SHOWN_CHARACTERS_MIN, it limits the size of a
-decoded record. Field names, enum symbols and nulls produce output without consuming input, so the size would otherwise be unbounded.
+"""The number of JSON characters that decoding may produce per input byte. This constant and SHOWN_CHARACTERS_MIN together limit the size of
+a decoded record. A limit is needed because field names, enum symbols and nulls produce output without consuming input.
 """
 WRITTEN_VALUES_MIN: Final = 200_000
 WRITTEN_VALUES_PER_CHARACTER: Final = 10
-"""The number of values that the encoder may write per input character. Together with WRITTEN_VALUES_MIN, it limits the encoding work. The
-encoder consumes no input when it fills in defaults or tries union branches, so the work would otherwise be unbounded.
+"""The number of values that the encoder may write per input character. This constant and WRITTEN_VALUES_MIN together limit the encoding
+work. A limit is needed because the encoder can fill in defaults and try union branches without consuming any input.
 """
 DEFAULT_BYTES_MAX: Final = 50_000_000
 

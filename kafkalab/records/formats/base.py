@@ -93,7 +93,7 @@ class Decoded(NamedTuple):
     label: str
     """A display name, such as "JSON" or "Avro #7"."""
     problem: str = ""
-    """A message that explains why the chosen format was not used, or which constraint the data violates."""
+    """A message that explains the problem: either the chosen format could not be used, or the data violates a constraint."""
 
 
 class Format(ABC):

@@ -134,7 +134,8 @@ def _decompressed(codec: str, block: bytes, bytes_max: int) -> bytes:
 def _decompress_with_cramjam(codec: Any, block: bytes, bytes_max: int) -> bytes:
     """Decompress a block with cramjam, because the bundled Python has no lzma module.
 
-    A fixed-size, memory-mapped buffer limits the output size. The unused part of the buffer takes no physical memory.
+    The output is written to a fixed-size, memory-mapped buffer, which enforces the size limit. The unused part of the buffer takes no
+    physical memory.
     """
     with mmap.mmap(-1, max(bytes_max, 0) + 1) as buffer:
         try:

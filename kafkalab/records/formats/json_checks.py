@@ -67,7 +67,7 @@ class Check:
 
 
 def explained(violation: ValidationError) -> str:
-    """Describe a validation error. The library's own message would show the data in Python syntax."""
+    """Describe a validation error. This replaces the library's message, which shows the data in Python syntax."""
     keyword, rule, found = violation.validator, violation.validator_value, brief_json(violation.instance)
     if keyword == "required" and isinstance(rule, list) and isinstance(violation.instance, dict):
         missing = next(name for name in rule if name not in violation.instance)
@@ -85,8 +85,8 @@ def explained(violation: ValidationError) -> str:
 
 @cache
 def _validator(draft: Draft) -> Any:
-    """Create a validator that has no schema yet. Use an empty reference registry, because the library's default registry would download
-    referenced schemas.
+    """Create a validator that has no schema yet. The validator gets an empty reference registry, because the library's default registry
+    would download referenced schemas.
     """
     keywords = {keyword for draft_class in DRAFTS.values() for keyword in draft_class.VALIDATORS}
     bounded = validators.create(

@@ -45,7 +45,7 @@ _KEYWORDS_BY_TYPE: Final = {
     "boolean": (),
     "null": (),
 }
-"""For each JSON type, the keywords that indicate that a schema expects that type. Types are tried in this order."""
+"""Maps each JSON type to the schema keywords that imply that type. The types are tried in the order listed."""
 
 
 class _Part(NamedTuple):
@@ -256,7 +256,7 @@ def _types(rules: _Rules) -> list[str]:
 
 def _numbers(rules: _Rules, variant: int, *, is_whole: bool) -> Iterator[int | Number]:
     """Yield example numbers that are close to zero or to the schema's minimum or maximum. If the schema sets ``multipleOf``, only multiples
-    of that value are yielded. Otherwise, progressively smaller step sizes are tried.
+    of that value are yielded. Otherwise, the spacing between the candidates gets progressively smaller.
     """
 
     def given(*keywords: str) -> list[Fraction]:

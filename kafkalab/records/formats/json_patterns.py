@@ -73,7 +73,9 @@ def _compile_backtracking(pattern: str) -> Any:
 
 
 def _unrolled_size(pattern: str) -> int:
-    """Return a pattern's size after expanding its required repetitions. The ``regex`` module performs this expansion with no timeout."""
+    """Return how large a pattern becomes when each repetition is expanded to its minimum count. The size matters because the ``regex``
+    module does not apply a timeout to this expansion.
+    """
     sizes = [0]
     for token in _TOKEN.finditer(pattern):
         if _opens_group(token["atom"]):

@@ -22,12 +22,12 @@ from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, i
 
 CHECK_S: Final = 0.5
 CHECK_AFTER_TIMEOUT_S: Final = 0.05
-"""After one validation has timed out, this shorter timeout applies to the records that are read next. It limits the delay if those records
-are just as slow to validate.
+"""A shorter validation timeout that is used for subsequent records once one record has timed out. It limits the delay if those records are
+just as slow to validate.
 """
 WRITING_S_PER_CHARACTER: Final = 50e-6
-"""The extra validation time allowed per character when writing a record. Writes need more time, because a timeout causes the record to be
-rejected. Validating a megabyte of typical JSON takes a few seconds.
+"""The extra validation time allowed per character when writing a record. The limit is more generous for writes, because a record is
+rejected if its validation times out. Validating a megabyte of typical JSON takes a few seconds.
 """
 SCHEMA_CHECK_S: Final = 3.0
 EXAMPLE_S: Final = 2.0
@@ -124,8 +124,8 @@ def from_file(path: Path) -> Schema:
 
 def from_registry(text: str, references: Mapping[str, str]) -> JsonSchema:
     def source_of(name: str) -> str:
-        """Return the text of a referenced schema. The registry supplies each schema under a name, but a ``$ref`` may use a relative path or
-        the schema's ``$id`` instead.
+        """Return the text of a referenced schema. The registry identifies referenced schemas by name, but a ``$ref`` can also use a
+        relative path or the schema's ``$id``.
         """
         wanted = _path_segments(name)
         for known, source in references.items():

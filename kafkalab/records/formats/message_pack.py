@@ -33,8 +33,8 @@ def decode(content: bytes) -> Decoded:
 def recognise(content: bytes) -> Decoded | None:
     """Decode the bytes if they appear to be MessagePack.
 
-    Most short inputs are valid MessagePack by chance, so only two shapes are accepted. The first is a map whose keys look like names. The
-    second is an array that contains such a map or readable text.
+    Most short byte strings happen to be valid MessagePack, so only two kinds of value are accepted. The first is a map whose keys look like
+    names. The second is an array that contains either readable text or such a map.
     """
     try:
         unpacked = _unpacked(content)

@@ -112,8 +112,8 @@ class FileFormat(SchemaFormat):
 
 
 class RegistryFormat(SchemaFormat):
-    """Decodes each record by looking up the schema id from its header in the schema registry. A subject's latest version is looked up only
-    once.
+    """Decodes records using the schema registry. Each record starts with a schema id, which is looked up in the registry. A subject's
+    latest version is looked up only once.
     """
 
     def __init__(self, choice: FormatChoice) -> None:
@@ -162,7 +162,8 @@ class AutoFormat(Format):
         if found is None or found.framing is not Framing.CONFLUENT or not found.is_likely:
             return recognise(content)
         decoded = decode_or_guess(self._framed, content)
-        # Most 64-bit integers start with a zero byte, just like the Confluent wire format. Do not report a schema error for them.
+        # Do not report a schema error for a 64-bit integer. Most such integers start with a zero byte, so they can be mistaken for the
+        # Confluent wire format.
         return decoded._replace(problem="") if decoded.choice.kind is FormatKind.INT64 else decoded
 
     def encode(self, text: str) -> bytes:

@@ -1,7 +1,7 @@
 """Compiles ``.proto`` source to descriptors with Google's protoc.
 
-protoc runs in a separate process, so a crash or a slow compile affects only one schema. The source files are copied under generated names
-before protoc reads them. The original import names are untrusted, and may not be safe or valid paths.
+protoc runs in a separate process, so a crash or a slow compile affects only one schema. protoc reads copies of the source files that have
+generated names, because the original import names are untrusted and may not be safe or valid paths.
 """
 
 from __future__ import annotations
@@ -125,8 +125,8 @@ class _Files:
         self.missing: list[str] = []
 
     def add(self, name: str, text: str, importers: tuple[tuple[str, str], ...]) -> str:
-        """Add a ``.proto`` file, and return the generated name under which protoc will see it. ``importers`` lists the name and text of
-        each file in the import chain.
+        """Add a ``.proto`` file, and return the generated file name to pass to protoc. ``importers`` is the chain of files that led to this
+        import, as (name, text) pairs.
         """
         if any(text == other for _, other in importers):
             circle = " → ".join((*(importer for importer, _ in importers), name))

@@ -92,8 +92,8 @@ class _Reader:
             number = _fixed(bytes(value))
             return number, 0 if isinstance(number, int) else 1.5 if len(value) == 4 else 4.5
         text = _text(value)
-        # A value that looks like text may be a nested message if it starts with a tab or line break. Those bytes are also Protobuf tags for
-        # field 1.
+        # If a value looks like text but starts with a tab or line break, try parsing it as a nested message. The bytes for those characters
+        # are also valid Protobuf tags for field 1.
         if depth < DEPTH_MAX and value and (text is None or text[0] in "\t\n\r"):
             try:
                 data, evidence = self.message(read_fields(value), depth + 1)
@@ -108,8 +108,8 @@ def _evidence_of_tag(last: tuple[int, int], number: int, wire_type: int) -> floa
     step = number - last[0]
     if step < 0 or (step == 0 and wire_type != last[1]) or wire_type == GROUP_START:
         return -8
-    # A repeated tag suggests real Protobuf data only if the field is a string or a message. Repeated numbers are normally packed under a
-    # single tag.
+    # Count a repeated tag as evidence of Protobuf only if the field is a string or a message. A repeated numeric field is normally packed,
+    # so its tag appears only once.
     if step == 0:
         return 5 if wire_type == LENGTH else -0.5
     return 5.5 if step == 1 else 3.5 if step <= 4 else 1 if number < 200 else -4

@@ -1,7 +1,8 @@
 """Converts Protobuf messages to and from JSON, following Protobuf's JSON mapping.
 
 Google's ``json_format`` has two limitations. It rejects a whole message if one field cannot be converted, and it accepts fractional numbers
-only as floats. If a field cannot be converted, this module displays its raw stored value, and accepts the same form when encoding.
+only as floats. This module instead displays the raw value of any field that cannot be converted. It also accepts such raw values when
+encoding.
 """
 
 from __future__ import annotations
@@ -24,8 +25,8 @@ from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.schema import brief
 
 VALUES_MAX: Final = 1_000_000
-"""The maximum number of values in a decoded record, including fields that have their default value. Once defaults are filled in, a two-byte
-payload can expand to a message with a thousand fields.
+"""The maximum number of values in a decoded record. Fields that have their default value count too, because a two-byte payload can expand
+to a thousand fields once the defaults are filled in.
 """
 DEPTH_MAX: Final = 100
 _UNCOUNTED_BYTES_MAX: Final = 16_000
@@ -40,7 +41,7 @@ _AS_TEXT: Final = {
     "google.protobuf.Duration": "1.5s",
     "google.protobuf.FieldMask": "user.displayName,photo",
 }
-"""The well-known types that map to a JSON string, each with an example."""
+"""Maps each well-known type that is represented as a JSON string to an example value."""
 _WRAPPED: Final = ("Double", "Float", "Int64", "UInt64", "Int32", "UInt32", "Bool", "String", "Bytes")
 _AS_ONE_FIELD: Final = {f"google.protobuf.{name}Value": "value" for name in _WRAPPED} | {_STRUCT: "fields", _LIST: "values"}
 _SPECIAL: Final = {*_AS_TEXT, *_AS_ONE_FIELD, _VALUE, _ANY}
@@ -136,7 +137,7 @@ class JsonConverter:
             self._note(translatable("The required field {field} is missing."), f"{path}.{message.FindInitializationErrors()[0]}")
         message.DiscardUnknownFields()
         if len(message.SerializePartialToString()) != size_bytes:
-            # Editing the record would drop the unknown fields, so this warning replaces any earlier warning.
+            # This warning takes priority over any earlier warning, because editing the record would drop the unknown fields.
             self.problem = translatable(
                 "The record has fields that are not in the schema. They are not shown, and are lost if you edit the record."
             )
@@ -370,7 +371,8 @@ def _field_named(descriptor: Any, name: str) -> Any:
 def _kind_of_value(data: Any, path: str) -> str:
     if isinstance(data, bool) or not isinstance(data, int | float | Decimal):
         return {bool: "bool_value", str: "string_value", list: "list_value", dict: "struct_value"}.get(type(data), "null_value")
-    # Reject any loss of precision, because the user cannot tell from the JSON that this number is stored as a double.
+    # Reject a number that would lose precision. The user would not expect the loss, because the JSON does not show that the number is
+    # stored as a double.
     exact = Decimal(data)
     if not exact.is_finite() or Decimal(repr(float(exact))) != exact:
         raise FormatError(translatable("{field} would lose precision when stored as a double. Put it in quotes.").format(field=brief(path)))

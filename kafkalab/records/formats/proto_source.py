@@ -1,4 +1,6 @@
-"""Prepares ``.proto`` source for protoc, which is stricter than a schema registry and requires every import to be available."""
+"""Prepares ``.proto`` source for protoc. This is needed because protoc is stricter than a schema registry and requires every import to be
+available.
+"""
 
 from __future__ import annotations
 
@@ -134,7 +136,7 @@ class ProtoSource:
     def _tokens_to_remove(self, files: Mapping[str, str]) -> dict[int, str]:
         """Select the tokens to remove: services, irrelevant options, and extensions that may depend on a missing import.
 
-        Returns a dict that maps the index of each token to remove to an empty string.
+        Returns the removals in the form ``{token index: ""}``.
         """
         lacks_imports = any(name not in files for name in self.imports)
         dropped: list[int] = []

@@ -185,8 +185,8 @@ def _roots(files: Sequence[FileDescriptorProto]) -> list[FileDescriptorProto]:
 
 
 class _NearbyFiles:
-    """The other ``.proto`` files in a schema's directory tree. They are searched for the types of ``Any`` fields, because a schema does not
-    import those types.
+    """The other ``.proto`` files in a schema's directory tree. A schema does not import the message types stored in its ``Any`` fields, so
+    those types are looked up in these files.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -242,7 +242,7 @@ def _descriptor_set(content: bytes) -> dict[str, FileDescriptorProto]:
 
 def _parse_base64_descriptor(text: str) -> FileDescriptorProto | None:
     """Parse a base64-encoded descriptor. Confluent's Python, Go and .NET clients register schemas in this form, and some registries return
-    them unchanged.
+    the schemas in the same form.
     """
     try:
         file = FileDescriptorProto.FromString(base64.b64decode(text, validate=True))
@@ -252,8 +252,8 @@ def _parse_base64_descriptor(text: str) -> FileDescriptorProto | None:
 
 
 def _pool_of_descriptors(described: Mapping[str, FileDescriptorProto]) -> _TypePool:
-    """Build a pool of Protobuf types from file descriptors. Many imports only declare options, so a missing import is an error only if it
-    leaves a type undefined.
+    """Build a pool of Protobuf types from file descriptors. Many imported files declare nothing but options, so a missing file is an error
+    only if one of its types is needed.
     """
     files: dict[str, FileDescriptorProto] = {}
     missing: list[str] = []

@@ -30,8 +30,8 @@ RETRY_AFTER_S: Final = 15.0
 request to time out.
 """
 MISSES_MAX: Final = 50
-"""The maximum number of lookups for unknown schema ids within RETRY_AFTER_S. Any binary value that starts with a zero byte appears to have
-a schema id, so such data could otherwise cause an unlimited number of lookups.
+"""The maximum number of lookups for unknown schema ids within RETRY_AFTER_S. Any binary value that starts with a zero byte looks as if it
+has a schema id. Without a limit, such values could cause any number of lookups.
 """
 REFERENCES_MAX: Final = 500
 REFERENCES_TIMEOUT_S: Final = 60.0

@@ -1,4 +1,4 @@
-"""Shared code for Avro, Protobuf and JSON Schema: schema files and the schema registry wire format."""
+"""Code that the Avro, Protobuf and JSON Schema formats share. It handles schema files and the schema registry wire format."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ def without_comments(text: str) -> str:
 
 
 def brief(thing: object, length_max: int = 200) -> str:
-    """Shorten a library's error message to one line. The full message may quote an entire record."""
+    """Shorten a library's error message to one line, because the full message may quote an entire record."""
 
     def shorten(text: str) -> str:
         text = " ".join(text[: 4 * length_max].split())

@@ -126,8 +126,8 @@ class Chunk:
         return ((position, standing) for position, standing, _ in self._candidate_batches)
 
     def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[ListedRecord]:
-        """Yield the records that may match the search filter. Quick checks on the raw bytes and on whole batches rule out the other records
-        before they are parsed.
+        """Yield the records that may match the search filter. The other records are rejected before parsing, by quick checks on the raw
+        bytes and on whole batches.
 
         A corrupt batch yields a single UNREADABLE record.
         """
@@ -167,8 +167,8 @@ class Chunk:
         return ListedRecord(*place, None, reason, (), header, Standing.UNREADABLE)
 
     def _select(self, group: list[_CandidateBatch], screen: Screen | None) -> list[_Selected]:
-        """Select the records that may match the search filter, in log order. The selection uses only quick checks on the raw bytes and on
-        whole batches. Control records are always selected.
+        """Select the records that may match the search filter, in log order. This step runs only fast checks, which look at raw bytes or at
+        a whole batch. Control records are always selected.
         """
         data = self._data
         selected: dict[int, _Selected] = {}
@@ -249,10 +249,10 @@ class Chunk:
 
 
 def _locate(payload: bytes, at: int, end: int, find: Finder | None, place: int = -1) -> tuple[list[int], int]:
-    """Search ``payload[at:end]`` with ``find`` for records that may match. If ``find`` is None, all records are included.
+    """Use ``find`` to locate the records in ``payload[at:end]`` that may match the search. If ``find`` is None, all records are included.
 
-    Returns the start position of each such record, after its length prefix. Also returns the position of the next possible match after
-    those records.
+    Returns the start position of each candidate record, just after its length prefix. Also returns the position of the first possible match
+    beyond the last of these records.
     """
     starts = []
     if find is not None and place < at:

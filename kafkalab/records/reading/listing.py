@@ -26,15 +26,15 @@ _log = logging.getLogger(__name__)
 ROWS_MAX: Final = 5_000_000
 SPOOL_BYTES_MAX: Final = 1 << 30
 BYTES_PER_WANTED_ROW: Final = 100_000
-"""The number of bytes that may be read for each row that the UI requests. Reading stops early once the combined limit for the requested
-rows is reached.
+"""The read budget per row that the UI requests, in bytes. Reading stops early once the total read reaches this value times the number of
+requested rows.
 """
 REPORT_INTERVAL_S: Final = 0.05
 TAIL_INTERVAL_S: Final = 0.25
 TAIL_ROWS_MAX: Final = 500
 TAIL_WORK_MAX_S: Final = 0.5
-"""The time limit for one poll for new records in live mode. A poll reads the newest records until this time has passed or TAIL_ROWS_MAX
-rows have been read. Any remaining records are counted as skipped.
+"""The time limit for each poll in live mode. A poll reads the newest records until it reaches this limit or has read TAIL_ROWS_MAX rows.
+Any remaining records are counted as skipped.
 """
 
 

@@ -50,8 +50,8 @@ class PartitionUnavailable(ClientError):
 
 
 class _NoSuchPartition(BrokerError):
-    """The broker reported the partition as unknown. As with an unknown topic, the request is retried, because the partition may have just
-    been added.
+    """Raised when the broker reports an unknown partition. The partition may have just been added, so the request is retried in the same
+    way as for an unknown topic.
     """
 
     def __init__(self, topic: str, partition: int, count: int) -> None:
@@ -116,8 +116,8 @@ class FetchedLogs:
 
     def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
         def attempt() -> Fetched:
-            # Try read_committed first, because only that isolation level lists aborted transactions. However, a read_committed fetch
-            # returns no records beyond the last stable offset.
+            # Try read_committed first, because only that isolation level lists aborted transactions. A second fetch may be needed, because
+            # read_committed returns no records beyond the last stable offset.
             result = self._fetch(partition, offset, size_bytes, read_committed=True)
             if result.records:
                 return Fetched(

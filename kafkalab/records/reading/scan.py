@@ -1,4 +1,4 @@
-"""Scans a topic's offset ranges forward or backward. Offsets whose records were compacted or deleted are counted too."""
+"""Scans a topic's offset ranges forward or backward. It also counts the offsets that have no record because of compaction or deletion."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ class PartitionScan:
     def steps(self) -> Iterator[Step]:
         """Scan the partition, yielding each matching record together with the scan's progress.
 
-        Progress is also yielded when nothing matches. This gives the caller a chance to stop. It also lets a multi-partition scan emit
-        matches from other partitions without waiting for this partition.
+        The scan yields progress updates even when nothing matches. These updates give the caller a chance to stop. They also let a
+        multi-partition scan emit matches from other partitions without waiting for this partition.
         """
         test, backwards = self._wanted and self._wanted.test, self._backwards
         screen = self._wanted.screen if self._wanted else None
@@ -101,8 +101,8 @@ class PartitionScan:
     def _chunks_backwards(self) -> Iterator[tuple[Chunk | None, int, int]]:
         """Yield the fetched batches in chunks, from newest to oldest.
 
-        Kafka can only fetch forward, so this method steps back through the log one offset range at a time. The length of each range is
-        estimated from the records in the range read before it.
+        Kafka can only fetch forward, so this method steps back through the log one offset range at a time. It uses the records that it has
+        just read to estimate how long the next range should be.
         """
         start, high = self.offsets.start, self.offsets.stop
         span, size_bytes = 1, FETCH_BYTES_MIN

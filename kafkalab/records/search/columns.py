@@ -10,7 +10,7 @@ from kafkalab.engine.record.batch import VARINT_BYTES_MAX, VARLONG_BYTES_MAX, Ba
 from kafkalab.records.record import Headers, Standing, size_of_headers
 
 ARRAY_RECORDS_MIN: Final = 80
-"""The minimum number of records for which NumPy is used. With fewer records, its call overhead outweighs the speedup."""
+"""NumPy is used only if there are at least this many records. With fewer records, its call overhead outweighs the speedup."""
 
 
 class Batch(NamedTuple):
@@ -58,7 +58,9 @@ class Columns:
         return found
 
     def spans(self, side: str) -> tuple[Sequence[int], Sequence[int]]:
-        """Return the start and end positions of each record's key or value. A null is indicated by an end position before the start."""
+        """Return the start and end positions of each record's key or value. For a null key or value, the end position is less than the
+        start position.
+        """
         key_begins, key_ends, value_begins, value_ends, _, _ = self._layout
         return (key_begins, key_ends) if side == "key" else (value_begins, value_ends)
 
@@ -77,8 +79,8 @@ class Columns:
 
     @cached_property
     def _layout(self) -> list[Sequence[int]]:
-        """Return the results of :func:`_locate_fields` for all records, arranged in columns. Each column holds one position or size per
-        record.
+        """Run :func:`_locate_fields` on all records, and return the results as columns. Each column is a sequence of positions or sizes,
+        with one element per record.
         """
         payload, starts, _ = self.located
         if len(starts) < ARRAY_RECORDS_MIN:

@@ -62,8 +62,8 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
 
 
 def _may_grow(tree: dict[str, Any]) -> bool:
-    """Whether a JMESPath expression could produce an excessively large result. Each list constructor and each function call in the
-    expression can double the result's size.
+    """Whether a JMESPath expression could produce an excessively large result. The check assumes that each list constructor and each
+    function call can double the size of the result.
     """
     nodes = [tree]
     for node in nodes:
@@ -73,7 +73,7 @@ def _may_grow(tree: dict[str, Any]) -> bool:
 
 
 def _without_floats(data: Any) -> Any:
-    """Convert the floats in decoded binary data to exact decimals that have the same digits as the displayed values."""
+    """Convert the floats in decoded binary data to exact decimals. Each decimal has the same digits that are displayed for the float."""
     if isinstance(data, dict):
         return {name: _without_floats(member) for name, member in data.items()}
     if isinstance(data, list):

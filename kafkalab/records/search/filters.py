@@ -34,7 +34,9 @@ from kafkalab.records.times import TimeError, parse_time
 _ORDERS: Final = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 _ESCAPE: Final = re.compile(rb"\\\\|((?:\\u[0-9a-fA-F]{4})+)")
 _MAY_MATCH_ESCAPED: Final = re.compile(r"""[^ -~]|[.<>&='"`]|\[[:^]|\[[^]]*\+|\\[DPSWpx+]""")
-"""Detects regular expressions that could match a character that some JSON serializers write as a Unicode escape."""
+"""Some JSON serializers write certain characters as Unicode escapes. This pattern detects regular expressions that could match one of those
+characters.
+"""
 _PLAIN_PATH: Final = re.compile(r"(\w*)(?:\.[\w-]+|\[(?:-?\d+|\*)?\])*")
 """Matches a JMESPath expression that only selects a field. Function calls are excluded, because they can produce text that is not in the
 record.
@@ -63,8 +65,8 @@ def compile_filter(text: str, decoder: Decoder, now_ms: int) -> Filter | None:
     if framed := [side for side, may_be in fields.may_be_framed.items() if may_be and _reads(node, side)]:
         screen = made.screen if made.sieve is None else screens.of_sieve(made.sieve)
         return made._replace(sieve=None, screen=None if screen is None else screens.unless_framed(screen, framed))
-    # With a single condition, the raw byte scan (sieve) has few false positives. An additional batch-level check (screen) would not save
-    # any work.
+    # Skip the batch-level check (screen) if the filter has only one condition. In that case, the raw byte scan (sieve) has so few false
+    # positives that the check would not save any work.
     return made._replace(screen=None) if made.sieve and isinstance(node, Comparison) else made
 
 
@@ -90,10 +92,11 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
 
 
 def _with_binary_formats(sieve: Sieve, names: list[str]) -> Sieve | None:
-    """Extend the raw byte scan for a field to cover auto-detected binary formats as well as JSON. A filter can refer to fields in those
-    formats too.
+    """Extend a raw byte scan for a JSON field so that it also matches the auto-detected binary formats. This is needed because a filter can
+    refer to fields in those formats too.
     """
-    # Without a schema, Protobuf fields are identified by their numbers. Those numbers do not appear as text in the raw bytes.
+    # The raw byte scan cannot be used for a numeric field name. The name could be a field number in schemaless Protobuf, and field numbers
+    # do not appear as text in the raw bytes.
     if not names or names[-1].lstrip("-").isdigit():
         return None
     name = names[-1].encode(errors="replace")
@@ -164,7 +167,8 @@ def _matches(field: str, expression: str, fields: Fields) -> Filter:
             pattern.search(content) or (sees_escapes and b"\\u" in content and pattern.search(unescaped(content)))
         )
 
-    # Remove the regex anchors before scanning a whole batch, because there the field is surrounded by other bytes.
+    # Remove the regex anchors before scanning a whole batch. They would not match, because the field is surrounded by other bytes in the
+    # batch.
     loose = re.sub(r"^(\(\?i\))?\^(?![*+?{])|(?<!\\)\$$", r"\1", expression)
     sieve = None
     if _is_whole(field) and not re.search(r"\\\[\^|(?<!\[)\^|\$|\\[AbBzQ]", loose):
@@ -250,7 +254,7 @@ def _hex_bytes(text: str) -> bytes:
 
 
 def _binary_forms(text: str) -> set[bytes]:
-    """Return the raw byte values that would be displayed as this text if they were auto-detected as an integer or as hex."""
+    """Return the byte strings that would be displayed as ``text`` when format detection treats them as an integer or as hex."""
     forms = {form} if (form := _hex_bytes(text)) and guess(form).text == text else set()
     if re.fullmatch(r"0|-?[1-9][0-9]{0,18}", text):
         number = int(text)

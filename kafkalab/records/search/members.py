@@ -23,8 +23,8 @@ class MemberReader:
     def read(self, contents: Sequence[bytes]) -> list[Any]:
         """Return the field's value from each JSON object, or None for an object that does not have the field."""
         with suppress(ValueError, ArithmeticError, RecursionError):
-            # Use the fast path only for valid UTF-8 without leading whitespace. On other input, msgspec is more lenient than the per-record
-            # filter, so the two could give different results.
+            # Use the fast path only for valid UTF-8 without leading whitespace. For any other input, the fast path could disagree with the
+            # per-record filter, because msgspec is more lenient.
             if contents and min(contents)[:1] == b"{" and b"\n".join(contents).decode():
                 return list(map(attrgetter("member"), map(self._decode, contents)))
         return list(map(self._read_one, contents))

@@ -1,8 +1,8 @@
-"""Quick search checks, called *screens*, that test the records of several batches together. They read only batch headers or single fields,
-so non-matching records are never fully parsed.
+"""Fast search filters, called *screens*, that process several batches at a time. A screen reads only batch headers or individual fields, so
+non-matching records are never fully parsed.
 
-A screen is slower than a *sieve*, which only scans raw bytes for possible matches. However, a screen also identifies definite matches,
-which allows it to be negated.
+A screen is slower than a *sieve*, which only scans raw bytes for possible matches. Unlike a sieve, a screen can also tell that a record
+definitely matches, so it works for negated conditions too.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ HOLDS: Final = (ALL, 0)
 FAILS: Final = (0, ALL)
 UNKNOWN: Final = (0, 0)
 UNDECIDED_FRACTION_MAX: Final = 0.05
-"""The maximum fraction of records that a quick search check may leave undecided. Undecided records must be tested individually, which is
+"""The maximum fraction of records for which a batch-level check may be inconclusive. Those records must be tested individually, which is
 ten times slower.
 """
 
@@ -49,12 +49,12 @@ def survivors(screen: Screen, columns: Columns) -> list[int]:
 
 
 def of_batch(fits: Callable[[Batch], bool]) -> Screen:
-    """Build a quick search check for a property that all records in a batch share."""
+    """Build a quick check that tests whole batches. Used for properties that are the same for every record in a batch."""
     return lambda columns: _by_batch(columns, [HOLDS if fits(batch) else FAILS for batch in columns.batches])
 
 
 def _by_batch(columns: Columns, verdicts: Sequence[Verdict]) -> Verdict:
-    """Convert one search result per batch (HOLDS, FAILS or UNKNOWN) into bit masks that cover all records in those batches."""
+    """Expand the per-batch search results (HOLDS, FAILS or UNKNOWN) into per-record bit masks."""
     if verdicts.count(verdicts[0]) == len(verdicts):
         return verdicts[0]
 
@@ -70,8 +70,8 @@ def of_number(field: str, holds: Order, limit: int | Decimal) -> Screen:
         return UNKNOWN if first <= limit <= last else HOLDS if holds(first, limit) else FAILS
 
     def by_timestamps(columns: Columns) -> Verdict:
-        # If the batch headers show that every timestamp is below the value in the filter, the records need not be read. A header stores
-        # only the maximum timestamp, and some old producers leave it at -1.
+        # Avoid reading the records if each batch's maximum timestamp is below the filter value. There is no similar shortcut for the
+        # minimum, which batch headers do not store. Some old producers leave the maximum at -1, so their batches must be read.
         if all(0 <= header.max_timestamp < limit for header, _ in columns.batches):
             return HOLDS if holds(0, limit) else FAILS
         return _verdict_from_flags(map(holds, columns.timestamps(), repeat(limit)))
@@ -87,8 +87,8 @@ def of_number(field: str, holds: Order, limit: int | Decimal) -> Screen:
 
 
 def of_contents(field: str, fits: Callable[[bytes | None], bool]) -> Screen | None:
-    """Build a quick search check that tests the bytes of each record's key or value. If ``field`` is empty, any part of the record may
-    match.
+    """Build a fast pre-filter that applies ``fits`` to the bytes of each record's key or value. If ``field`` is empty, any part of the
+    record may match.
     """
     if not field:
         return any_of([of_contents("value", fits), of_contents("key", fits), of_contents("headers", fits)])
@@ -96,8 +96,8 @@ def of_contents(field: str, fits: Callable[[bytes | None], bool]) -> Screen | No
 
 
 def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
-    """Build a quick search check for text in the key or value, ignoring ASCII case. The check is optimized for text that appears in nearly
-    every record. If the text is missing from too many records, ``otherwise`` is used instead.
+    """Build a fast prefilter that looks for ``text`` in the key or value, ignoring ASCII case. It works best when nearly every record
+    contains the text. If too many records do not, it falls back to ``otherwise``.
     """
 
     def screen(columns: Columns) -> Verdict:
@@ -112,8 +112,7 @@ def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
 def of_null(side: str) -> Screen:
     def screen(columns: Columns) -> Verdict:
         contents = columns.contents(side)
-        # Records that contain the text "null" must be tested individually, because whether that text means a null value depends on the
-        # format.
+        # The text "null" represents a null value in some formats but not in others, so records with that text must be tested individually.
         return _mask([content is None for content in contents]), _mask(
             [content is not None and content.strip() != b"null" for content in contents]
         )
@@ -122,7 +121,7 @@ def of_null(side: str) -> Screen:
 
 
 def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> Screen:
-    """Build a quick search check that tests a JSON field in each record. ``names`` is the path to the field."""
+    """Build a fast search filter that tests one JSON field in each record. ``names`` is the path to the field."""
     reader = MemberReader(names[0])
 
     def screen(columns: Columns) -> Verdict:
@@ -145,7 +144,7 @@ def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> S
 
 
 def of_sieve(sieve: Sieve) -> Screen:
-    """Wrap a raw byte scan (``Sieve``) as a batch-level check (``Screen``). The check must be given all records of each batch."""
+    """Wrap a raw byte scan (``Sieve``) as a batch-level check (``Screen``). The resulting check works only on complete batches."""
 
     def screen(columns: Columns) -> Verdict:
         payload, starts, _ = columns.located
@@ -159,8 +158,8 @@ def of_sieve(sieve: Sieve) -> Screen:
 
 
 def unless_framed(screen: Screen, sides: Iterable[str]) -> Screen:
-    """Wrap a quick search check so that it neither accepts nor rejects records in the schema registry wire format. Their bytes differ from
-    the displayed text, so they must be decoded first.
+    """Wrap a batch-level check so that it is inconclusive for records in the schema registry wire format. These records must be decoded
+    before they can be searched, because their bytes differ from the displayed text.
     """
 
     def guarded(columns: Columns) -> Verdict:
@@ -179,9 +178,7 @@ def negated(screen: Screen | None) -> Screen | None:
 
 
 def all_of(parts: Sequence[Screen | None]) -> Screen | None:
-    """Combine the quick checks for several search conditions with AND. In ``parts``, None stands for a condition that has no
-    quick check.
-    """
+    """Build a quick check that matches only if all of ``parts`` match. An entry is None if its search condition has no quick check."""
 
     def screen(columns: Columns) -> Verdict:
         holds, fails = HOLDS

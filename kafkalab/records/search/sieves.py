@@ -20,8 +20,8 @@ from kafkalab.records.search.comparing import Order
 NOWHERE: Final = sys.maxsize
 
 Finder = Callable[[int], int]
-"""A function that takes a byte position and returns the first possible search match at or after it, or NOWHERE. The positions passed in
-successive calls must not decrease.
+"""A function that searches forward from a given byte position, inclusive. It returns the position of the first possible match, or NOWHERE.
+The start position must not decrease from one call to the next.
 """
 Sieve = Callable[[bytes], Finder]
 
@@ -43,7 +43,7 @@ def spellings(text: str) -> set[bytes]:
 
 
 def any_text(needles: Iterable[bytes]) -> Sieve:
-    """Build a raw byte scan that finds any of the given byte strings, ignoring ASCII case."""
+    """Build a pre-filter that searches raw bytes for any of the given byte strings, ignoring ASCII case."""
     return either(
         [
             exactly(needle) if needle == needle.upper() else _case_insensitive_sieve(needle)
@@ -98,7 +98,7 @@ def json_number(name: str, holds: Order, limit: int | Decimal) -> Sieve:
     """Build a raw byte scan for a numeric comparison on a JSON field. The scan finds each occurrence of the field name. It skips an
     occurrence if the value is a plain number that fails the comparison.
     """
-    # Let the regular expression reject most numbers by their leading digits, so that no Python code runs for them.
+    # The regular expression can rule out most numbers from their leading digits alone. This avoids comparing those numbers in Python.
     failing = ["(?!)"]
     if 0 <= limit < 10**9:
         digits = str(int(limit))
@@ -146,8 +146,8 @@ def either(sieves: Sequence[Sieve]) -> Sieve:
 
 
 def rarest(sieves: Sequence[Sieve]) -> Sieve:
-    """Combine raw byte scans with AND. A matching record passes every scan, so running one scan is enough. Choose the scan whose first
-    match occurs latest in the data, because that scan is probably the most selective.
+    """Combine raw byte scans with AND. A matching record passes every scan, so any one scan finds all candidates. Use the scan whose first
+    match is furthest into the data, because it is probably the most selective.
     """
     if len(sieves) == 1:
         return sieves[0]

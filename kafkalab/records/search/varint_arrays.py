@@ -15,7 +15,7 @@ def numbers(values: list[int]) -> Numbers:
 
 
 def read_varints(payload: bytes, at: Numbers, bytes_max: int) -> tuple[Numbers, Numbers]:
-    """Decode the zigzag varint at each position. Returns the values and the positions that follow them.
+    """Decode the zigzag varint at each position. Returns the decoded values and the position just past each varint.
 
     :raises IndexError: when a varint runs past the payload.
     """

@@ -64,13 +64,15 @@ class Producer:
         self.last_written = (-1, -1)
         """The partition and offset of the last record written."""
         self.on_retry: Callable[[ClientError], object] = lambda error: None
-        """Called whenever the producer has to wait. It receives the error that caused a retry, or ``Throttled``."""
+        """Called whenever the producer has to wait. The argument is the error that caused a retry, or ``Throttled`` if the broker has
+        throttled the producer.
+        """
         self._codec = codec
         self._identity: tuple[int, int] | None = None
         """The latest producer id and epoch obtained from the broker. A partition that has no producer id yet starts with this pair."""
         self._identities: dict[int, tuple[int, int]] = {}
-        """The producer id and epoch used for each partition. A partition keeps its id for retries, because the broker would not recognize a
-        batch resent under a new id as a duplicate.
+        """The producer id and epoch used for each partition. Retries reuse the same id. If a batch were resent with a new id, the broker
+        would not detect it as a duplicate.
         """
         self._sequences: defaultdict[int, int] = defaultdict(int)
         self._queues: dict[int, list[_Batch]] = {}

@@ -14,10 +14,10 @@ CLIENT_ID: Final = "kafkalab-window-writer"
 ROUND_RECORDS_MAX: Final = 4000
 ROUND_BYTES_MAX: Final = 800_000
 RETRY_S: Final = 30.0
-"""How long to retry. This exceeds the failover time with Kafka's default session timeout."""
+"""How long to keep retrying. This is long enough for a leader failover to complete with Kafka's default session timeout."""
 PAUSE_S: Final = 0.02
 CATCH_UP_S: Final = 0.5
-"""After an outage, the sender makes up for at most this many seconds of missed records. The limit prevents a large burst."""
+"""After an outage, the sender catches up on at most this many seconds' worth of records. The limit prevents a large burst."""
 
 Records = Generator[NewRecord, None, None]
 
@@ -50,7 +50,7 @@ class Sending:
     def run(self, client: KafkaClient, progress: Callable[[int], None] = lambda count: None) -> None:
         """Block until all records are acknowledged. After a ``ClientError``, call this again to resume without gaps or duplicates.
 
-        :raises ValueError: if the record stream raises it. The records that came before the error are written first.
+        :raises ValueError: if the record stream raises ValueError. All earlier records are written before the error is propagated.
         """
         producer = self.producer
         producer.flush(client)

@@ -42,7 +42,7 @@ def build_schema(root: Any, definitions: list[dict[str, Any]]) -> Schema:
     records = []
     for definition in definitions:
         name, namespace = definition["name"], definition.get("namespace", "")
-        # The library compares aliases with full names, but an alias may be relative to the type's namespace.
+        # Expand each alias to a full name. An alias may be relative to the type's namespace, but the Avro library compares only full names.
         aliases = [(alias if "." in alias else f"{namespace}.{alias}").lstrip(".") for alias in definition.get("aliases", ())]
         properties = {"aliases": aliases, "default": definition.get("default")}
         if definition["type"] == "enum":
@@ -98,7 +98,8 @@ class _Checker(ReaderWriterCompatibilityChecker):
     def reads(self, reader: Schema, writer: Schema) -> bool:
         self._comparison.step()
         if _names_differ(reader, writer):
-            return False  # Return early. Otherwise, the library would also compare the fields of every pair of records in two unions.
+            # Return early. When comparing two unions, the library would otherwise compare the fields of every possible pair of records.
+            return False
         pair = id(reader), id(writer)
         if pair not in self._verdicts:
             # Check for missing fields here, because the library takes quadratic time to list them.

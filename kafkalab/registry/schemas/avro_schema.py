@@ -42,7 +42,9 @@ class AvroSchema(ParsedSchema):
         self._schema = build_schema(root, [flat.definition(name, "") for name in flat.used])
 
     def formatted(self, format_name: str) -> str:
-        """Return the canonical text. The format ``resolved`` includes the definitions of the referenced types."""
+        """Return the schema's canonical text. If ``format_name`` is ``resolved``, include the definitions of the types that the schema
+        references.
+        """
         try:
             return _Writer(self._definitions, ()).text(self._document) if format_name == "resolved" else self.canonical
         except RecursionError:
@@ -72,7 +74,7 @@ class _Writer:
     ) -> None:
         """Create a writer for one document.
 
-        :param defined: the types to refer to by name instead of defining them.
+        :param defined: the types that are already defined. The writer refers to these by name and does not repeat their definitions.
         :param sorts: whether to sort custom attributes and aliases.
         :param qualifies: whether to use full names even within the same namespace.
         """

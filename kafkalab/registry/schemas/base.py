@@ -44,7 +44,7 @@ class ParsedSchema(ABC):
     canonical: str
     """The canonical schema text, which the registry stores and returns. Whitespace and comments in the original text do not affect it."""
     normalized: str
-    """Like ``canonical``, but also independent of element order wherever the order is not significant. Used for ``normalize=true``."""
+    """Like ``canonical``, but ignores differences in element order that do not affect the schema's meaning. Used for ``normalize=true``."""
 
     def formatted(self, format_name: str) -> str:
         """Return the schema text in the format requested by the REST API's ``format`` parameter. If the format is unknown, return the

@@ -68,7 +68,8 @@ class _Checker:
         self._step()
         key = reader, written
         if key not in self._known:
-            # If a recursive schema causes the same two subschemas to be compared again, assume that they are compatible.
+            # With a recursive schema, the comparison can reach the same pair of subschemas again. In that case, assume that they are
+            # compatible.
             self._known[key] = []
             self._known[key] = list(islice(self._compare(reader, written), INCOMPATIBILITIES_MAX))
         return self._known[key]
@@ -194,8 +195,8 @@ class _Checker:
 
 
 def _merged(nodes: tuple[Node, ...]) -> Node:
-    """Combine constraints into one node. If several nodes use the same keyword, the merged node may be less strict than the original
-    constraints.
+    """Combine the constraints of several schema nodes into one node. If the same keyword appears in more than one node, the result may be
+    less strict than the original constraints.
     """
     if len(nodes) <= 1 and not any(node.parts for node in nodes):
         return nodes[0] if nodes else ANYTHING

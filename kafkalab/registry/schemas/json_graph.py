@@ -60,8 +60,8 @@ def build_graph(documents: Documents) -> Node:
         text = translatable("The $ref {name} is not in the schema or among its references. The registry never downloads schemas.")
         raise InvalidSchema(text.format(name=brief(error.ref or getattr(error, "anchor", "")))) from None
     except (TypeError, AttributeError, LookupError, ValueError, ArithmeticError):
-        # A keyword may still be invalid at this point. Meta-schema validation does not cover everything that a $ref can point to, and it is
-        # cut short for very large schemas.
+        # An invalid keyword can get past meta-schema validation. That validation does not check every possible $ref target, and it stops
+        # early on very large schemas.
         raise InvalidSchema(translatable("a keyword in this schema or a referenced schema has an invalid value")) from None
 
 

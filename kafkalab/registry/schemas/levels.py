@@ -34,8 +34,8 @@ def check_compatibility(level: CompatibilityLevel, new: ParsedSchema, earlier: I
     """Find the newest version that is incompatible with the new schema, and return the incompatibilities. Return an empty list if the
     schema is compatible.
 
-    :param earlier: the earlier versions and their schemas, newest first. Iteration stops after the versions that the compatibility level
-        requires.
+    :param earlier: the earlier versions and their schemas, newest first. Only the newest version is read, unless the compatibility level is
+        transitive.
     """
     if level is CompatibilityLevel.NONE:
         return []

@@ -41,7 +41,7 @@ def parse_schema(schema_type: str, text: str, references: Mapping[str, str] | No
         raise InvalidSchema(str(error)) from None
     except RecursionError:
         raise nested_too_deeply() from None
-    # Check the canonical text too, because it is stored and will be parsed again later.
+    # Apply the same checks to the canonical form of the schema, because that form is stored and later parsed again.
     _check_text(schema.canonical)
     return schema
 

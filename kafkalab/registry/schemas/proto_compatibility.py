@@ -45,7 +45,9 @@ class _Checker:
         # If the file has no messages, treat it as a wrapper and compare the schemas that it imports.
         own = _messages(writer[-1:]) or (self._written if writer[-1].public_dependency else {})
         self._waiting = [name for name, message in own.items() if not message.options.map_entry]
-        """The messages to compare. An imported message is added when a field uses it."""
+        """The queue of message types to compare. An imported type is added to the queue when the comparison reaches a field of that
+        type.
+        """
 
     def run(self) -> None:
         compared = set()
@@ -115,7 +117,7 @@ class _Checker:
 
 
 def _oneofs(message: DescriptorProto) -> dict[str, dict[int, str]]:
-    """Return the field names of each oneof, keyed by oneof name and field number."""
+    """Return a nested dict that maps each oneof's name to its fields, as ``{field number: field name}``."""
     oneofs: dict[str, dict[int, str]] = {}
     for field in message.field:
         if (index := oneof_index(field)) is not None:

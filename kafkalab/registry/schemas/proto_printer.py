@@ -1,7 +1,7 @@
 """Prints a Protobuf file descriptor as ``.proto`` source.
 
-Records identify their message type by its position in the file, so messages are never reordered. The descriptor may be untrusted: names
-are checked here, and protoc validates the rest when it compiles the result.
+The order of the messages is preserved, because a record identifies its message type by the type's position in the file. The descriptor may
+come from an untrusted source. This module therefore validates the names, and protoc validates everything else when it compiles the output.
 """
 
 from __future__ import annotations
@@ -109,8 +109,8 @@ class _Printer:
         declared = deque(name for name in nested if name not in inline)
         lines: list[str] = []
         for heading, options, fields in self._field_blocks(message, sorts=self._sorts and not groups):
-            # A Protobuf group also declares a nested message. To preserve the order of nested messages, first print those that come before
-            # the group.
+            # A Protobuf group also declares a nested message. Print the nested messages that precede the group first, so that the original
+            # order is preserved.
             first_group = min((positions[field.type_name] for field in fields if field.type_name in groups), default=0)
             while declared and positions[declared[0]] < first_group:
                 lines += self._message(nested[declared.popleft()], scope)
@@ -141,7 +141,7 @@ class _Printer:
         return field.type == Field.TYPE_GROUP and self._syntax == "proto2"
 
     def _field(self, field: Field, scope: str, inline: DescriptorProto | None) -> list[str]:
-        """Print a field. ``inline`` is the map entry or group that the field declares."""
+        """Print a field. For a map or group field, ``inline`` is the nested message type that the field defines."""
         name, options = _checked(field.name), self._options(field.options)
         if field.json_name and field.json_name != _camel_case(name) and not field.extendee:
             options.insert(0, f"json_name = {_quoted(field.json_name)}")
@@ -238,8 +238,8 @@ def _option_value(field: Any, value: Any) -> str:
 def _map_entries(message: DescriptorProto, nested: dict[str, DescriptorProto]) -> set[str]:
     """Return the names of the nested messages that can be printed as ``map<>`` fields.
 
-    The ``map<>`` syntax cannot preserve the position of a map entry type among the nested messages. An entry type that precedes an ordinary
-    message is therefore printed as a message with the ``map_entry`` option, as schema registries do.
+    The ``map<>`` syntax does not preserve where a map's entry type appears among the nested messages. If an entry type comes before an
+    ordinary message, it is therefore printed as an explicit message with the ``map_entry`` option. Schema registries do the same.
     """
     fields = {field.type_name: field for field in message.field if field.label == Field.LABEL_REPEATED}
     entries = set()
@@ -304,8 +304,8 @@ def _paragraphs(*paragraphs: list[str]) -> list[str]:
 
 
 def _checked(text: str | bytes, pattern: re.Pattern[str] = _NAME) -> str:
-    """Validate and return text that will be printed without escaping. The Protobuf runtime returns bytes for a string that is not valid
-    UTF-8.
+    """Validate and return text that will be printed without escaping. Bytes are rejected, because the Protobuf runtime returns bytes only
+    if a string is not valid UTF-8.
     """
     if not isinstance(text, str) or not pattern.fullmatch(text):
         raise _invalid(text)

@@ -1,7 +1,7 @@
 """Validates Protobuf schemas, and converts between ``.proto`` source and base64-encoded descriptors.
 
-Java clients send source, and most other clients send descriptors. Both are compiled by protoc and printed again, so that a schema has the
-same canonical text in either form.
+Java clients send a schema as source text, whereas most other clients send descriptors. Both forms are compiled with protoc and then printed
+as text, so they produce the same canonical text.
 """
 
 from __future__ import annotations
@@ -63,7 +63,8 @@ class ProtobufSchema(ParsedSchema):
             self.canonical = print_file(root, self.files, self.pool)
             self.normalized = print_file(root, self.files, self.pool, sorts=True)
         else:
-            # Keep the original text. Printing the descriptor would lose the options and services that protoc could not compile.
+            # Keep the original source text. Regenerating it from the descriptor would lose any options and services that protoc could not
+            # compile.
             self.canonical = self.normalized = text
 
     def formatted(self, format_name: str) -> str:
@@ -89,7 +90,9 @@ def parse(text: str, references: Mapping[str, str]) -> ProtobufSchema:
 
 
 def _descriptor(text: str) -> FileDescriptorProto | None:
-    """Decode a descriptor. Returns None if the text is not base64. Source text that contains a declaration is never valid base64."""
+    """Decode a base64-encoded descriptor, or return None if the text is not base64. Protobuf source cannot be mistaken for a descriptor,
+    because a declaration is never valid base64.
+    """
     try:
         content = base64.b64decode(text.strip().replace("\r", "").replace("\n", ""), validate=True)
     except ValueError:

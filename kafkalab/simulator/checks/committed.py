@@ -78,7 +78,7 @@ class CommittedLog:
     def end_before(self, leader_epoch: int) -> int:
         """Return the highest end offset committed in the given leader epoch or earlier.
 
-        Later epochs are excluded, because this epoch's leader may not know what a newer leader has committed.
+        Later epochs are excluded, because the leader in the given epoch may not know what a newer leader has committed.
         """
         return max((end for epoch, end in self.by_epoch.items() if epoch <= leader_epoch), default=self.start_offset)
 
@@ -145,7 +145,7 @@ class CompactedLog(CommittedLog):
     A record may be missing if a later record with the same key is committed. A tombstone may be missing if it is old enough. As in Kafka, a
     deleted key may remain on a replica that was down for longer than the tombstone retention period.
 
-    :param keeps_tombstones: whether tombstones are retained so long that none can expire during a simulation run.
+    :param keeps_tombstones: whether the tombstone retention time is long enough that no tombstone expires during the simulation.
     """
 
     __slots__ = ("_keeps_tombstones", "_newest", "_records")

@@ -21,7 +21,7 @@ are lost. Only poison records, which members always release, reach the limit.
 
 
 def is_poison(offset: int) -> bool:
-    """Whether the record at this offset is a poison record, which every member releases instead of accepting."""
+    """Whether the record at this offset is a poison record. Members always release such a record and never accept it."""
     return offset % 50 == 13
 
 

@@ -112,7 +112,7 @@ class Commit(NamedTuple):
 
 
 class CommitRead(NamedTuple):
-    """The result of a member fetching its group's committed offset. The offset is -1 if none had been committed."""
+    """The result of a member's request for its group's committed offset. The offset is -1 if none had been committed."""
 
     group: str
     tp: TopicPartition
@@ -125,8 +125,8 @@ class CommitRead(NamedTuple):
 
 @dataclass(slots=True)
 class Ownership:
-    """An interval during which the coordinator is known to have assigned a partition to a member (KIP-848). The actual ownership may have
-    started earlier and ended later.
+    """A period during which a member is known to have owned a partition, according to the coordinator (KIP-848). The actual ownership may
+    have started earlier and ended later.
     """
 
     group: str
@@ -183,14 +183,14 @@ class History:
     is_complete: bool = False
     """Whether all partitions were read from the first to the last offset at the end of the run."""
     last_readers: set[str] = field(default_factory=set)
-    """The consumers that read the whole log after writing had stopped. An empty set means all consumers."""
+    """The consumers that read the whole log after the producers had stopped. An empty set means that every consumer did so."""
     starts: dict[TopicPartition, int] = field(default_factory=dict)
     """For each partition, the offset below which records may have been deleted."""
     compacted: set[TopicPartition] = field(default_factory=set)
     copied: set[TopicPartition] = field(default_factory=set)
     """The source partitions for exactly-once copying. Each record is copied in a transaction that also commits the consumed offset."""
     unclean: set[TopicPartition] = field(default_factory=set)
-    """The partitions that at some point elected a leader that was missing committed records."""
+    """The partitions that have had an unclean election in which the new leader was missing committed records."""
 
     def sent(self, producer: str, tp: TopicPartition, value: bytes, order: int, at_ms: float, *, is_idempotent: bool, acks: int) -> Send:
         """Record a send. The caller sets the outcome on the returned object."""
@@ -360,8 +360,8 @@ class _Checker:
                 send = self._sends.get((tp, values[offset]))
                 if send is None or not send.is_idempotent:
                     continue
-                # Skip a retried record whose original has been deleted from the log. If a replica's log starts after the original, the
-                # replica has no state for the producer and cannot detect the duplicate.
+                # Skip a retried record if its first copy has been deleted from the log. A replica whose log starts after that copy has no
+                # state for the producer, so it cannot detect the duplicate.
                 if min(self._offsets[tp][send.value]) < min(offset, self._history.starts.get(tp, 0)):
                     continue
                 before = last.get(send.producer)
@@ -426,8 +426,8 @@ class _Checker:
         owners: dict[tuple[str, TopicPartition], list[Ownership]] = {}
         for current in sorted(self._history.ownerships, key=lambda ownership: ownership.from_ms):
             if current.until_ms == current.from_ms:
-                # Skip this ownership interval, because no heartbeat confirmed it. The partition may have been revoked while the response
-                # that assigned it was in flight.
+                # Skip this interval, because no heartbeat confirmed that the member owned the partition. The partition may already have
+                # been revoked by the time the member received the assignment.
                 continue
             others = owners.setdefault((current.group, current.tp), [])
             for other in others:
@@ -486,8 +486,8 @@ class _Checker:
                         self._add_anomaly(NOT_COPIED, _format_offset(tp, offset))
 
     def _check_generations(self) -> None:
-        # Track each group's latest known generation over time. An offset fetch counts as evidence too, because a member fetches offsets
-        # only after its generation has started.
+        # For each group, record the time at which each generation is first known to exist. Both offset commits and offset fetches provide
+        # this information, because a member fetches offsets only after its generation has started.
         proofs = [(commit.group, commit.done_ms, commit.generation) for commit in self._history.commits]
         proofs += [(read.group, read.at_ms, read.generation) for read in self._history.commit_reads]
         known: dict[str, list[tuple[float, int]]] = {}

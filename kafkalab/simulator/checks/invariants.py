@@ -13,8 +13,7 @@ The names come from the published specifications (hachikuji/kafka-specification,
 * LeaderCompleteness and LeaderCandidateCompleteness: leaders and eligible leaders have all committed records;
 * LogMatching: up to its high watermark, every replica matches the committed log byte for byte. In a compacted log, a replica must have
   every record that has not been superseded by a later record with the same key;
-* retention deletes only records that exceed its limits, and a log start offset advances only by retention or
-  DeleteRecords;
+* retention deletes records only when the retention limits are exceeded, and only retention or DeleteRecords advances a log start offset;
 * a leader's high watermark never decreases, and no replica truncates its log below its high watermark.
 
 A step changes only one node, so only that node's changes are checked. The checks are in :mod:`quorum`,

@@ -18,8 +18,8 @@ from kafkalab.simulator.world.machine import WALL_START_MS
 from kafkalab.simulator.world.world import SimWorld
 
 JUDGED: Final = ("lost", "duplicated")
-"""The ledger counts to verify. Brokers cannot determine the other counts exactly, because they cannot tell whether the producer received a
-response before giving up.
+"""The ledger counts that the simulator verifies. The other counts are not exact, because a broker cannot tell whether the producer received
+a response before giving up.
 """
 LAST_REPORTS_MS: Final = 1_500.0
 """How long to wait after traffic stops, so that all brokers have reported their client activity to the ledger."""

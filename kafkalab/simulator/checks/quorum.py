@@ -40,7 +40,7 @@ class QuorumInvariants:
         self._votes: dict[tuple[int, int], int] = {}
         """Persisted votes, keyed by voter and epoch."""
         self._granted: dict[tuple[int, int], int] = {}
-        """The votes that voters have reported casting, whether or not they were persisted. Keyed by voter and epoch."""
+        """The votes that each voter says it has cast, keyed by voter and epoch. Includes votes that were never persisted."""
         self._committed = CommittedLog()
         self.loader = MetadataLoader(image)
 

@@ -33,9 +33,7 @@ class RegistrationInvariants:
         self._unclean = unclean
         self._fail = cluster.fail
         self._power_losses_known: dict[tuple[TopicIdPartition, int], int] = {}
-        """The number of power losses that a broker had experienced when it was last seen in a partition's ISR, keyed by partition and
-        broker.
-        """
+        """Maps each partition and broker to the broker's power loss count at the last time it was seen in that partition's ISR."""
         self._members: dict[TopicIdPartition, set[tuple[int, int]]] = {}
         """Each partition's ISR as (broker id, broker epoch) pairs, as of the last ISR change."""
         self.is_on_zookeeper = False
@@ -45,7 +43,7 @@ class RegistrationInvariants:
         self.leader_changes = 0
         self.unclean_elections = 0
         self.unclean_partitions: set[TopicPartition] = set()
-        """The partitions in which a permitted unclean election chose a leader that was missing committed records."""
+        """The partitions that allow unclean elections and have elected a leader that was missing committed records."""
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Check newly committed metadata."""
@@ -137,7 +135,7 @@ class RegistrationInvariants:
         before: PartitionRegistration,
         reregistered: set[int],
     ) -> None:
-        """Check that a replica that leaves the ISR stays eligible for leadership if the ISR is below its minimum size.
+        """Check that replicas remain eligible leaders when they leave the ISR. This applies only if the ISR is now below its minimum size.
 
         The exception is a replica whose broker has re-registered and may have lost records (KIP-966).
         """
@@ -168,8 +166,8 @@ class RegistrationInvariants:
                 )
 
     def _check_leader_waits_for_isr(self, topic: TopicImage, index: int, now: PartitionRegistration) -> None:
-        """Check that the leader waits for every member of the committed ISR before advancing the high watermark. Only the leader can add
-        ISR members, so it must know about all of them.
+        """Check that the leader waits for every member of the committed ISR before advancing the high watermark. The leader always knows
+        every member, because only the leader can add replicas to the ISR.
         """
         sim = self._cluster.nodes.get(now.leader)
         partition = None if sim is None else self._replicas.replica(sim, (topic.name, index))
@@ -193,17 +191,17 @@ class RegistrationInvariants:
         if not is_last_known and not is_allowed:
             what = f"{name}: leader {now.leader} is in neither ISR {before.isr} nor ELR {before.eligible_leader_replicas}"
             self._fail("unclean election", f"{what} nor the last known leader {before.last_known_elr}")
-        # The last known leader has all committed records, unless it has since lost unsynced data in a power loss. Kafka elects it even then
-        # (KIP-966), so that data loss is permitted.
+        # The last known leader has all committed records, unless a power failure has since destroyed its unsynced data. Kafka still elects
+        # it in that case (KIP-966), so the check must allow the resulting data loss.
         if not is_last_known or self._has_lost_power(key, now.leader):
             self._permit_data_loss(key, name, now)
 
     def _check_last_member(self, key: TopicIdPartition, name: str, now: PartitionRegistration, image: MetadataImage) -> None:
-        """Permit data loss if the last remaining ISR member becomes leader after a power loss. Without eligible leader replicas (ELR),
-        Kafka elects that member even if it has lost power since joining the ISR.
+        """Treat data loss as expected if the last remaining ISR member loses power and then becomes leader. Without eligible leader
+        replicas (ELR), Kafka elects that member even if it has lost power since joining the ISR.
 
-        A new controller may remove the other ISR members in the same change as the election. In that case, the leader counts as the last
-        member only if the other brokers have since died or re-registered.
+        A new controller may elect a leader and remove the other ISR members in a single change. The new leader then counts as the last ISR
+        member only if all the other members have died or re-registered.
         """
         stayed = {broker.broker_id for broker in image.alive_brokers() if (broker.broker_id, broker.broker_epoch) in self._members[key]}
         if stayed <= {now.leader} and self._has_lost_power(key, now.leader):

@@ -48,7 +48,7 @@ class ReplicaInvariants:
     """Records the committed log of each partition, and compares every replica with it.
 
     :param image: the committed metadata.
-    :param unclean: whether to allow, for all topics, a leader that is missing committed records.
+    :param unclean: whether every topic is allowed to have a leader that is missing committed records.
     """
 
     def __init__(self, cluster: SimCluster, image: MetadataImage, *, unclean: bool) -> None:
@@ -66,7 +66,9 @@ class ReplicaInvariants:
         """
         self._forgiven: set[TopicIdPartition] = set()
         self._compare_from_epoch: dict[TopicIdPartition, int] = {}
-        """For each partition that had an unclean election, the leader epoch from which its replicas must match the committed log again."""
+        """After an unclean election, a partition's replicas may differ from the committed log. This maps each such partition to the first
+        leader epoch in which they must match it again.
+        """
         self._leaders: dict[tuple[TopicIdPartition, int], int] = {}
         self._seen: dict[int, SeenReplicas] = {}
 
@@ -131,8 +133,8 @@ class ReplicaInvariants:
                 del replicas[partition]
 
     def restart_comparison(self, key: TopicIdPartition, leader_epoch: int) -> None:
-        """Compare logs only from this leader epoch on. Replicas still in an earlier epoch may differ from the new leader until they join
-        the ISR.
+        """Restart the log comparison at this leader epoch. Replicas that are still in an earlier epoch may differ from the new leader until
+        they join the ISR.
         """
         self._compare_from_epoch[key] = leader_epoch
 
@@ -157,7 +159,7 @@ class ReplicaInvariants:
         )
 
     def _check_partition(self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition, last: SeenReplica) -> bool:
-        """Check a replica. Returns False if it must be rechecked later even if it does not change."""
+        """Check a replica. Return False if the check must be repeated later, even if the replica has not changed by then."""
         if self._compare_from_epoch and key in self._compare_from_epoch and self._predates_unclean_election(sim, partition, key):
             return False
         name, log = last.name, partition.log
@@ -201,11 +203,11 @@ class ReplicaInvariants:
                 self._check_isr_of_leader(partition, key, name)
         else:
             if high_watermark > committed.end_offset and last.is_leader:
-                # A single metadata update first changed the ISR, which advanced the high watermark, and then changed the leader. Account
-                # for the records that were committed between these two changes.
+                # One metadata update changed both the ISR and the leader. The ISR change was applied first and advanced the high watermark.
+                # Check the records that it committed while this replica was still the leader.
                 self._check_newly_committed(sim, partition, key, committed, name, last.epoch)
-            # In ZooKeeper mode, a follower's high watermark can exceed the leader's after a permitted data loss. The follower keeps its old
-            # high watermark if the new leader still has the records below that offset.
+            # In ZooKeeper mode, a follower's high watermark can exceed the leader's after data loss that the simulation allows. This
+            # happens because the follower keeps its old high watermark if the new leader still has the records below that offset.
             is_kept = self.has_used_zookeeper and key in self._forgiven and last.high_watermark in (-1, high_watermark)
             if high_watermark > committed.end_offset and not self._unclean and not is_kept:
                 self._fail(
@@ -223,8 +225,8 @@ class ReplicaInvariants:
     def _compare_committed(
         self, committed: CommittedLog, key: TopicIdPartition, log: Any, before: int, high_watermark: int, name: str
     ) -> None:
-        """Check that a replica's newly committed records match the committed log. These are the records between its previous and current
-        high watermarks.
+        """Check a replica's newly committed records against the committed log. The check covers the offsets between the replica's previous
+        and current high watermarks.
         """
         if self._forgiven and key in self._forgiven:
             # A high watermark loaded from disk may date from before the data loss. The log has since been rewritten, so that offset can now

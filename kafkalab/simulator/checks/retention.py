@@ -29,7 +29,7 @@ class RetentionWatch:
         return self._lawful.get(key, 0)
 
     def why(self, key: TopicIdPartition) -> str:
-        """Explain the partition's allowed log start offset, for use in an error message."""
+        """Explain why the partition's log start offset should not have advanced any further. The text is used in an error message."""
         return f"no record from offset {self.max_start_offset(key)} on was due for deletion by age, size or request"
 
     def may_delete(self, topic_id: uuid.UUID, index: int, offset: int) -> None:

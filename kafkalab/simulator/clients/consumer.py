@@ -42,8 +42,7 @@ class SimConsumer(SimClient):
     """Reads its assigned partitions from the beginning.
 
     :param is_committed: whether it reads with ``isolation.level=read_committed``.
-    :param may_reset: whether it restarts at the log start offset when its position is out of range
-    (``auto.offset.reset``).
+    :param may_reset: whether the consumer resets to the log start offset when its position is out of range (``auto.offset.reset``).
     """
 
     def __init__(
@@ -245,7 +244,9 @@ _parse_shared: Final = lru_cache(maxsize=32)(_parse)
 
 
 def _identity(record: Record) -> bytes:
-    """Return the bytes that identify a record: its value or, for a tombstone, its only header."""
+    """Return the bytes that identify a record. These are normally the record's value. A tombstone has no value, so its single header is
+    used instead.
+    """
     if record.value is None and record.headers:
         return record.headers[0][1] or b""
     return record.value or b""

@@ -1,4 +1,5 @@
-"""A simulated client that copies a topic exactly once, writing the copies and committing its offsets in the same transaction.
+"""A simulated client that copies a topic with exactly-once semantics. It writes the records and commits its offsets in the same
+transaction.
 
 After an abort or a crash, the client resumes from the committed offsets. If a transaction committed its records without its offsets,
 records would be copied twice. If it committed only the offsets, records would be skipped.
@@ -113,8 +114,8 @@ class SimCopier(SimTransactor):
                 self._refused(error, "fetching offsets")
                 return
             if self._coordinators.get(self.group) != self._cluster.coordinator(self.group):
-                # As in Kafka, a former coordinator may still return stale offsets. A real client cannot detect this, but the simulator can,
-                # and it discards such responses.
+                # As in Kafka, a former coordinator may still return stale offsets. Discard its response. A real client could not detect
+                # this case, but the simulator knows which broker is the current coordinator.
                 self._coordinators.pop(self.group, None)
                 self._later(self._fetch_offsets)
                 return

@@ -25,8 +25,8 @@ _REJOIN: Final = frozenset({Errors.FENCED_MEMBER_EPOCH, Errors.STALE_MEMBER_EPOC
 class SimEpochMember(SimMember):
     """A group member that uses server-side partition assignment.
 
-    The client history expects a group generation, but members of this type of group can be in different epochs at the same time. The member
-    therefore records a constant as its generation.
+    Operations in the client history must have a group generation. This group protocol has no equivalent, because members can be in
+    different epochs at the same time. The member therefore records a constant instead.
     """
 
     def __init__(self, *arguments: Any, **more: Any) -> None:

@@ -98,14 +98,14 @@ class SimMember(SimConsumer):
         self.unexpected: list[str] = []
         self.commits_late = commits_late
         self._previous_generation: tuple[int, dict[TopicPartition, int]] = (-1, {})
-        """The previous group generation, and the offsets that this member had read up to in that generation."""
+        """The previous group generation, and the offsets that this member had reached in that generation."""
         self._all_partitions = sorted(partitions)
         self._member_id = ""
         self._coordinator: int | None = None
         self._heartbeat: Handle | None = None
         self._commit: Handle | None = None
         self._attempt = 0
-        """Counts join attempts, so that responses to requests sent before the latest attempt can be ignored."""
+        """The number of the current join attempt. It is used to ignore responses to earlier attempts."""
         self._committed: dict[TopicPartition, int] = {}
 
     def start(self) -> None:
@@ -356,8 +356,8 @@ class SimMember(SimConsumer):
     ) -> None:
         """Commit offsets. Accepted commits are recorded in the client history, even if the member has since started to rejoin the group.
 
-        :param then: a callback that receives the partitions that were committed and the error code for any that were rejected. It is not
-            called if the member is rejoining.
+        :param then: a callback with two arguments: the partitions whose offsets were committed, and the error code for any rejected
+            partitions. It is not called if the member is rejoining.
         """
         assert self._coordinator is not None, "the coordinator is known"
         attempt, asked_ms = self._attempt, self.clock.now_ms()

@@ -221,8 +221,9 @@ class SimProducer(SimClient):
                 # older batch that it has already written.
                 self._complete_batch(batch, Outcome.UNKNOWN)
             elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and (lane.epoch, batch.base_sequence) < (lane.first_accepted or (-1, -1)):
-                # An earlier attempt to send this batch was rejected because there were too few in-sync replicas. The broker then accepted a
-                # later batch as this producer's first batch, so a retry can no longer succeed.
+                # The broker rejected an earlier attempt because there were too few in-sync replicas. It then accepted a later batch and
+                # started tracking the producer's sequence numbers from there. This batch has a lower sequence number, so retrying it can
+                # never succeed.
                 self._complete_batch(batch, Outcome.FAILED)
             else:
                 self.unexpected.append(f"{error.name} for {batch.sends[0].value!r} of {lane.tp[0]}-{lane.tp[1]}")
@@ -271,7 +272,8 @@ class SimProducer(SimClient):
     def _expire(self, lane: _PartitionQueue) -> None:
         """Called when the delivery timeout expires for the oldest batch.
 
-        All batches already sent are abandoned too. They may be in the log, so their sequence numbers cannot be reused.
+        All other batches that were already sent are abandoned too. They may have reached the log, so their sequence numbers cannot be
+        reused.
         """
         now_ms = self.clock.now_ms()
         if any(batch.was_sent for batch in lane.queue):
@@ -300,7 +302,7 @@ class SimProducer(SimClient):
 
 
 def _record(index: int, timestamp: int, send: Send) -> Record:
-    """Build a record. A tombstone has no value, so a header identifies it instead."""
+    """Build a record. Records are normally identified by their value. A tombstone has no value, so its identifier is stored in a header."""
     if send.is_tombstone:
         return Record(index, timestamp, send.key, None, (("value", send.value),))
     return Record(index, timestamp, send.key, send.value, ())

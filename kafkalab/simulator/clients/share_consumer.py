@@ -31,7 +31,9 @@ SHARE_BROKER_CONFIG: Final[Mapping[str, str]] = {
     "share.coordinator.snapshot.update.records.per.snapshot": "10",
     "share.coordinator.state.topic.prune.interval.ms": "7000",
 }
-"""Broker configs that make lock expiry, session expiry, share state snapshots and share state pruning all occur within a short run."""
+"""Broker configs for short simulations. They ensure that locks and sessions expire, and that share state is snapshotted and pruned, before
+the run ends.
+"""
 SHARE_GROUP_CONFIG: Final[Mapping[str, object]] = {"share.auto.offset.reset": "earliest", "share.delivery.count.limit": DELIVERY_LIMIT}
 _CHOICES: Final = {AcknowledgeType.ACCEPT: 80, AcknowledgeType.RELEASE: 12, AcknowledgeType.REJECT: 4, AcknowledgeType.RENEW: 4}
 _EXPECTED: Final = RETRIABLE | {Errors.NONE, Errors.INVALID_RECORD_STATE}

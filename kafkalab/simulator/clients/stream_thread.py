@@ -19,7 +19,9 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse
 
 STANDBYS: Final[Mapping[str, str]] = {"group.streams.num.standby.replicas": "1"}
-"""The broker config that enables standby replicas for streams groups, so that tasks also switch between active and standby."""
+"""The broker config that enables standby replicas for streams groups. With it, the simulation also tests tasks that switch between active
+and standby.
+"""
 _SUBTOPOLOGY: Final = "0"
 _STILL_CLOSING: Final = 0.5
 """The probability that a revoked task needs one more heartbeat interval to flush its state store before it closes."""

@@ -1,5 +1,5 @@
-"""A simulated transactional producer. Each transaction writes to several partitions. It is then committed, aborted, or left open by a
-crash. After a crash, the producer restarts with the same transactional id.
+"""A simulated transactional producer. Each transaction writes to several partitions. The producer then commits the transaction, aborts it,
+or crashes and leaves it open. After a crash, the producer restarts with the same transactional id.
 
 All records in a transaction have the same outcome. If the producer crashes while waiting for the commit response, the outcome is unknown.
 Even then, either all of the records or none of them must be present.
@@ -210,7 +210,9 @@ class SimTransactor(SimClient):
         self._ask_coordinator(ApiKey.INIT_PRODUCER_ID, body, answered)
 
     def _initialized(self) -> None:
-        """Called once the producer has been initialized. By then, any transaction that was open before the producer restarted has ended."""
+        """Called once the producer has been initialized. Initialization ends any transaction that the producer left open before it
+        restarted.
+        """
         self._pause()
 
     def _pause(self) -> None:
@@ -321,8 +323,8 @@ class SimTransactor(SimClient):
 
         def answered(error: Errors, response: EndTxnResponse) -> None:
             if error:
-                # A commit may have succeeded before the producer was fenced, so its outcome is unknown. If the producer was aborting, the
-                # records definitely failed.
+                # If the producer was committing when it was fenced, the outcome is unknown, because the commit may already have succeeded.
+                # If it was aborting, the records were definitely not committed.
                 self._complete_sends(Outcome.UNKNOWN if is_commit else Outcome.FAILED)
                 self._refused(error, "committing" if is_commit else "aborting")
                 return
@@ -373,8 +375,8 @@ class SimTransactor(SimClient):
 
 def _error_of(response: Any) -> Errors:
     """The first error in a response."""
-    # Check the per-partition results first. AddPartitionsToTxn responses up to v3 also have a top-level error_code attribute, but it is
-    # always 0 because only later versions use it.
+    # Check the per-partition results first. In AddPartitionsToTxn v3 and earlier, the top-level error_code attribute exists but is always
+    # 0. Only later versions set it.
     if hasattr(response, "results_by_topic_v3_and_below"):
         codes = [part.partition_error_code for topic in response.results_by_topic_v3_and_below for part in topic.results_by_partition]
     elif hasattr(response, "error_code"):

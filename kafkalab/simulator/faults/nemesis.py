@@ -44,7 +44,7 @@ ALTERATIONS: Final[Mapping[str, Sequence[str]]] = {
     "index.interval.bytes": ("0", "100"),
     "compression.type": ("gzip", "zstd"),
 }
-"""The topic configs that may be changed as a fault. Each has an effect even on the small logs in a simulation, and none changes the
+"""The topic configs that fault injection may change. Each has an effect even on the small logs in a simulation, and none changes the
 guarantees given to clients. segment.bytes is omitted, because the logs never grow to the smallest allowed segment size.
 """
 
@@ -224,7 +224,7 @@ class Nemesis:
         return up
 
     def is_protected(self, node_id: int) -> bool:
-        """Whether this broker must not be shut down uncleanly right now, because another broker is still recovering."""
+        """Whether this broker is currently exempt from unclean shutdowns. A broker is exempt while another broker is still recovering."""
         self._lost_power = {node_id for node_id in self._lost_power if not self._has_recovered(node_id)}
         return node_id in self._world.broker_ids and bool(self._lost_power - {node_id})
 

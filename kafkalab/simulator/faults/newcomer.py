@@ -1,10 +1,10 @@
 """Simulates a broker that joins a running cluster, takes over replicas, and is then decommissioned using the recommended procedure.
 
-The broker starts with empty disks and receives replicas through reassignment. To decommission it, all its replicas are moved away, and then
-it is stopped and unregistered. The order matters, because the controller will unregister a broker even if it still hosts replicas.
+The broker starts with empty disks and receives replicas through reassignment. Decommissioning first moves all replicas off the broker, then
+stops and unregisters it. The replicas must be moved first, because the controller would unregister the broker even if it still hosted some.
 
-While the broker is stopped but still registered, the controller may assign it replicas for a new topic if too few other brokers are
-unfenced. Those replicas are moved away last, once the broker has been unregistered and cannot be assigned any more.
+A stopped broker can still be assigned replicas until it is unregistered. This happens if a topic is created while too few other brokers are
+unfenced. Those replicas are moved away as the final step, after the broker has been unregistered.
 """
 
 from __future__ import annotations
@@ -170,7 +170,7 @@ class Newcomer:
         self._world.admin.request(ApiKey.UNREGISTER_BROKER, {"broker_id": NEWCOMER_ID}, answered, within_ms=600_000.0)
 
     def _move_remaining_replicas(self) -> bool:
-        """Move away any replicas assigned to the broker after it stopped. Returns True when none remain."""
+        """Reassign any replicas that were placed on the broker after it had stopped. Returns True once the broker has no replicas left."""
         if self._asking or self._move_away():
             return False
         self._stage = _Stage.AWAY

@@ -51,8 +51,8 @@ MAJORITY_WITHOUT_TWO: Final = 4
 """If a quorum has more than this many voters, it keeps a majority even after losing the leader and one other voter."""
 SLOW_MS: Final = 400.0
 MAJORITY_WITHOUT_ONE: Final = 3
-"""If a quorum has more than this many voters, at least three remain after it loses the leader. Two of them can then become candidates and
-compete for the third one's vote.
+"""The number of running voters needed for a contested election: two candidates, and a third voter whose vote they compete for. A quorum
+larger than this still has enough voters after it loses its leader.
 """
 BACK_TO_VOTE_MS: Final = 2_000.0
 VOTES_LATE_MAX_MS: Final = 400.0

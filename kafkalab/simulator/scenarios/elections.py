@@ -1,4 +1,4 @@
-"""Scenarios R10 to R13 and R25: leader eligibility, the cost of unclean elections, and idempotent producers."""
+"""Scenarios R10 to R13 and R25. They cover leader eligibility, idempotent producers and the cost of unclean elections."""
 
 from __future__ import annotations
 

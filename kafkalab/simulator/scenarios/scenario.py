@@ -1,4 +1,6 @@
-"""Defines a scenario, which consists of a failure, the guarantee that Kafka provides, and a script that tests the guarantee."""
+"""Defines scenarios. A scenario consists of a failure, the guarantee that Kafka provides during that failure, and a script that tests the
+guarantee.
+"""
 
 from __future__ import annotations
 

@@ -114,8 +114,8 @@ class SimStage(ScenarioStage):
 
     def _note(self, kind: type[Event], **fields: Any) -> None:
         if self.recorder is not None:
-            # Write the current offsets to the recording, so that they match the step's description. Offsets are otherwise sampled only
-            # periodically, and a killed node would show outdated values.
+            # Write the current offsets to the recording, so that they match the step's description. Periodic sampling is not enough,
+            # because the last sample from a killed node may be out of date.
             self.recorder.catch_up()
             self.recorder.note(kind(at_ms=WALL_START_MS + self.world.now_ms, node_id=-1, **fields))
 
@@ -245,5 +245,5 @@ class _SimFiles(NodeFiles):
         self._storage.remove(self._root / name)
 
     def _mark_tampered(self) -> None:
-        # Count the file modification as a power loss, so that the invariant checks allow committed records to be missing from this disk.
+        # Treat the tampering as a power loss, so that the invariant checks allow committed records to be missing from this node's disk.
         self._node.power_losses += 1

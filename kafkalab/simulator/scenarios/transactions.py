@@ -104,7 +104,7 @@ class TransactionalProducer:
     def end(self, *, is_commit: bool, epoch: int | None = None) -> Errors | None:
         """Send an EndTxn request. Returns the error code, or None if there was no response.
 
-        :param epoch: the producer epoch to send. Defaults to the current epoch. If given, the producer does not adopt the new epoch from
+        :param epoch: the producer epoch to send. Defaults to the current epoch. If an epoch is given, the producer ignores the new epoch in
             the response.
         """
         body: EndTxnRequest.Body = {

@@ -36,7 +36,8 @@ class SimulationFailed(AssertionError):
         self.at_ms = at_ms
 
     def __reduce__(self) -> tuple[Any, ...]:
-        # By default, pickle passes only the message when it re-creates an exception, but this constructor needs more arguments.
+        # By default, pickle re-creates an exception by passing only the message to its constructor. This class's constructor needs more
+        # arguments.
         return partial(SimulationFailed, seed=self.seed, at_ms=self.at_ms), (self.kind, self.detail)
 
 

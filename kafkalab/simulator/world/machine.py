@@ -128,7 +128,7 @@ class SimLock:
 def sim_machine(
     loop: SimLoop, rng: Random, storage: MemoryStorage, offset_ms: int, life: int, on_vote: Callable[[ElectionState], None]
 ) -> Machine:
-    """Create the :class:`Machine` through which a node accesses its simulated clock and disks. Called each time the node starts."""
+    """Create the :class:`Machine` that gives a node access to its simulated clock and disks. Called each time the node starts."""
     worker = SimDiskWorker(loop, rng)
     storage.background = worker
 

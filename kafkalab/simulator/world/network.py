@@ -176,8 +176,9 @@ class _Pipe:
         self._line_free_ms = 0.0
         self._held: deque[tuple[int, bytes]] = deque()
         self.withheld_bytes = 0
-        """The number of bytes that cannot be delivered, because the link is cut or the peer has closed the connection. This count is
-        reported as the sender's write buffer size. The node therefore detects both cases immediately, as a real node would over loopback.
+        """The number of bytes that cannot be delivered because the link is cut or the peer has closed the connection. The sending node sees
+        this count as the size of its write buffer. As a result, it notices undelivered data immediately, as a real node would on a loopback
+        connection.
         """
 
     def send(self, kind: int, data: bytes) -> None:
@@ -224,8 +225,8 @@ class _Pipe:
     def give_up(self) -> None:
         """Abort the connection from the sending side.
 
-        Normally, buffered data is discarded and the peer receives a reset. If data is blocked by a cut link, there is a 50% chance that it
-        is kept and delivered later instead.
+        Normally, buffered data is discarded and the peer receives a reset. The exception is data that is waiting on a broken network link:
+        it has a 50% chance of being kept and delivered later.
         """
         if self._held and self._network.rng.random() < 0.5:
             # Sometimes the sender's machine keeps retransmitting the buffered data.

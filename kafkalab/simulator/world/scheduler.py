@@ -119,8 +119,8 @@ class Scheduler:
             self.steps += 1
             loop = handle.loop
             if loop.is_paused:
-                # Queue the handle rather than its callback, so that it can still be cancelled. When the loop resumes, an earlier callback
-                # may cancel it.
+                # Queue the handle rather than its callback, so that the call can still be cancelled. After the loop resumes, a callback
+                # ahead of it in the queue may cancel it.
                 loop.defer(handle)
                 return True
             args = handle.args

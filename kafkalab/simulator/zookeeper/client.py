@@ -23,7 +23,7 @@ PAUSE_MS: Final = 250.0
 PENDING_MAX: Final = 4
 SESSION_TIMEOUTS_MS: Final = (1_500, 4_000)
 RESENT_WITHIN_MS: Final = 4_000.0
-"""The maximum time that data blocked by a cut link takes to arrive after the link heals."""
+"""After a broken network link is restored, the data that was waiting on it arrives within this time."""
 
 
 def sim_zookeeper_client(world: ZooKeeperWorld, name: str, *, session_timeout_ms: int) -> tuple[ZooKeeperClient, SimLoop]:

@@ -24,8 +24,8 @@ znodes, and the id of the requesting node (or -1).
 
 
 class EnsembleInvariants:
-    """Checks the invariants of a ZooKeeper ensemble. Each committed transaction is recorded when the first server applies it, and serves as
-    the reference for the other servers.
+    """Checks the invariants of a ZooKeeper ensemble. The checker records each committed transaction the first time that any server applies
+    it. It then verifies that the other servers apply the same transaction.
     """
 
     def __init__(self, world: ZooKeeperWorld) -> None:
@@ -61,8 +61,8 @@ class EnsembleInvariants:
         if event.epoch in self._leaders:
             self._fail("two zookeeper leaders", f"servers {self._leaders[event.epoch]} and {event.node_id} lead epoch {event.epoch}")
         self._leaders[event.epoch] = event.node_id
-        # Do not check the leader of an outdated epoch. If its followers' responses were delayed, a newer leader may already have replaced
-        # it.
+        # Skip this check for a leader whose epoch is outdated. If responses from its followers were delayed, a newer leader may have taken
+        # over in the meantime.
         if event.epoch > self.last_zxid >> COUNTER_BITS and event.last_zxid < self.last_zxid:
             what = f"server {event.node_id} leads epoch {event.epoch} with a history up to {event.last_zxid:#x}"
             self._fail("zookeeper write lost", f"{what}; the last committed zxid is {self.last_zxid:#x}")

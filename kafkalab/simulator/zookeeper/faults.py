@@ -1,7 +1,7 @@
 """Faults specific to ZooKeeper mode. The standard pause, link, clock and disk faults apply to ZooKeeper servers just as they do to other
 nodes.
 
-A server syncs all data to disk before acknowledging it, so any number of servers may be killed or lose power.
+Any number of servers can safely be killed or lose power, because a server syncs all data to disk before acknowledging it.
 """
 
 from __future__ import annotations
@@ -130,7 +130,9 @@ class ZooKeeperNemesis(WideNemesis):
         return lambda: world.heal(leader, ZOOKEEPER)
 
     def _cut_zookeeper_clients(self, episode: Episode) -> Callable[[], None]:
-        """Force one server's clients to reconnect to another server, so that they miss the changes made while they are disconnected."""
+        """Force the clients of one server to reconnect to another server. The clients miss any changes that are made while they are
+        disconnected.
+        """
         world = self._world
         node_id = Random(int(episode.amount)).choice(world.ensemble_ids)
         world.isolate(node_id, "clients")
@@ -146,8 +148,8 @@ class ZooKeeperNemesis(WideNemesis):
         return lambda: world.heal(node_id, ZOOKEEPER)
 
     def _depose(self, episode: Episode) -> Callable[[], None] | None:
-        """Make the controller lose its role by deleting ``/controller``. ZooKeeper's notification to the controller is delayed. During the
-        delay, a reassignment is requested, so that the old controller tries to act on it.
+        """Depose the controller by deleting ``/controller``, but delay ZooKeeper's notification of the deletion. Request a reassignment
+        during the delay, so that the old controller tries to execute the reassignment after losing its role.
         """
         world, rng = self._world, Random(int(episode.amount))
         controller = world.active_controller()

@@ -115,8 +115,8 @@ class ZooKeeperInvariants(Invariants):
     def _switch_metadata_store(self, *, to_zookeeper: bool) -> None:
         if self.registrations.is_on_zookeeper != to_zookeeper:
             self.registrations.is_on_zookeeper = to_zookeeper
-            # Partition states may differ right after the metadata is copied to KRaft. The copy also completes any leader elections that the
-            # last ZooKeeper controller left pending.
+            # Do not compare partition states right after the metadata is copied to KRaft. They may legitimately differ, because the copy
+            # step also completes any leader elections that the last ZooKeeper controller left pending.
             if difference := self.difference_of_stores(with_states=to_zookeeper):
                 self.world.fail("stores differ", f"{'after the rollback' if to_zookeeper else 'after the copy'}: {difference}")
 

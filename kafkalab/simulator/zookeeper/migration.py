@@ -1,8 +1,8 @@
 """A simulated operator that migrates the cluster to KRaft, or rolls the migration back partway through. The steps are defined in
 :mod:`kafkalab.engine.zookeeper.migration.steps`.
 
-Unlike ``migrate_to_kraft``, the operator does not wait for all partitions to be in sync, which rarely happens while faults are being
-injected. The migration has to be safe without waiting anyway, because a fault can occur right after the wait ends.
+Unlike ``migrate_to_kraft``, the operator does not wait for all partitions to be in sync, because they rarely are while faults are being
+injected. The migration must be safe even without that wait, because a fault could occur right after the wait ends.
 """
 
 from __future__ import annotations
@@ -58,8 +58,8 @@ class SimMigration:
 
     def _run(self, rolls_back: bool) -> Iterator[str]:
         if rolls_back:
-            # A rollback is possible during the first steps of a migration, which add the controllers and restart each broker twice. The
-            # step after that is irreversible.
+            # Count the migration steps that can be rolled back: one step to add the controllers, plus two restarts per broker. The next
+            # step is irreversible.
             reversible = 1 + 2 * len(self._world.broker_ids)
             for _, move in zip(range(max(self._rng.randint(1, reversible) for _ in range(2))), self._moves(next_move), strict=False):
                 yield from self._make(move)

@@ -44,7 +44,9 @@ class ApplicationFault:
     name: str
     inject: Callable[[Testbed, Run], Script]
     obstacle: Callable[[Run], str]
-    """A callback that returns the reason why the fault cannot be tested on the application, or an empty string if it can be."""
+    """A callback that explains why this fault cannot be tested on the application. It returns an empty string if the fault can be
+    tested.
+    """
     adds_bad_record: bool = False
     """Whether the fault adds an invalid record to each input topic. Such a fault runs only if the user requests it."""
 
@@ -104,8 +106,8 @@ def _crash_during_write(testbed: Testbed, baseline: Run) -> Script:
 def _crash(testbed: Testbed, moment: str) -> Script:
     host = testbed.host
     testbed.instances.kill()
-    # The brokers discard the held requests when they notice the disconnect. If the fault injection rule were removed before that, the
-    # requests would be processed.
+    # Keep the fault rule until the brokers notice the disconnect and discard the held requests. Removing the rule earlier would let the
+    # brokers process those requests.
     host.flush_telemetry()
     yield from wait_until(lambda: not host.held(), DISCONNECT_WAIT_S)
     host.clear_rules()

@@ -30,9 +30,9 @@ def audit_cases(
     """Run the audit, and yield the result of each test case in order. Stops if the fault-free baseline run fails. Exceptions from
     ``run_once`` propagate.
 
-    :param interrupted: an event that stops all runs. The audit also sets this event if it is aborted by an exception.
+    :param interrupted: an event that stops all runs when it is set. If an exception aborts the audit, the audit sets the event itself.
     :param is_strict: fail a case if the client diagnostics report a warning.
-    :param on_start: called with the name of the case whenever a run starts, possibly on another thread.
+    :param on_start: called whenever a run starts, with the name of the test case. The call may come from another thread.
     """
     with closing(Recordings(setup.options.record)) as recordings, ThreadPoolExecutor(setup.jobs, "kafkalab-audit") as pool:
 
@@ -83,8 +83,8 @@ class _Auditor:
     def _run_baseline(self) -> Run:
         """Run the application without a fault, and decide when the input records should be written in later runs.
 
-        A job that exits on its own might not wait for input, so all input is written before the job starts. The exception is a job that
-        starts reading at the end of the log, because it would skip those records.
+        A job that exits on its own might not wait for input, so all input is written before the job starts. This is not done if the job
+        starts reading at the end of the log, because the job would then miss the input.
         """
         run = self._run(self._setup, NO_FAULT, None)
         if run.status is None or not run.has_connected or not self._setup.finite_feeds:

@@ -13,8 +13,8 @@ from kafkalab.testing.audit.matching import BY_COUNT, Matcher
 EXAMPLES_MAX: Final = 5
 
 Output = Mapping[Matcher, Counter[str | None]]
-"""The records in one output topic. Each :class:`Matcher` extracts an identifier from every record, and is mapped to the number of times
-that each identifier occurs.
+"""Summarizes the records in one output topic. Each key is a :class:`Matcher`, which extracts an identifier from a record. Its value counts
+how often each identifier occurs.
 """
 
 
@@ -47,8 +47,8 @@ class RunRecords:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Comparison:
-    """How a topic's records in one run differ from its records in the fault-free run. The field names are used as keys in the
-    JSON report.
+    """The differences between a topic's records in a test run and in the fault-free run. The field names are used as keys in the JSON
+    report.
     """
 
     topic: str
@@ -80,8 +80,8 @@ class Reference:
     """The expected records for an audit. These are the records that were the same in both fault-free runs."""
 
     records: RunRecords
-    """The expected records. There are several ways to match output records between runs, for example by key or by value. A matcher is kept
-    only if it gave the same result in both fault-free runs. The most precise matcher comes first.
+    """The expected records. Output records are compared between runs by matchers, which use the key or the value, for example. Only
+    matchers that gave the same result in both fault-free runs are kept. The most precise matcher comes first.
     """
     doubts: tuple[str, ...] = ()
     """The reasons why a comparison with these records is inconclusive."""
@@ -89,7 +89,8 @@ class Reference:
     def compare(self, actual: RunRecords, added_records: int = 0) -> tuple[Comparison, ...]:
         """Compare a run's records with the expected records.
 
-        :param added_records: the number of extra input records that the fault wrote. Each of them may cause one unexpected output record.
+        :param added_records: the number of extra input records that were written as part of the fault. One unexpected output record is
+            allowed for each extra input record.
         """
         comparisons = []
         for topic, expected in self.records.inputs.items():
@@ -156,8 +157,8 @@ def _compare_output(topic: str, expected: Output, actual: Output, added_records:
         missing, surplus = wanted - written, written - wanted
         duplicated = Counter({identity: count for identity, count in surplus.items() if identity in wanted})
         unexpected = surplus.total() - duplicated.total()
-        # If the missing records were replaced by unexpected ones, the field used for matching must vary between runs. For example, it may
-        # contain an offset or the current minute. In that case, try the next matcher.
+        # If unexpected records appear in place of the missing ones, try the next matcher. The field that this matcher compares evidently
+        # varies between runs, for example because it contains an offset or the current minute.
         if not missing or unexpected <= added_records:
             break
     explained = min(added_records, duplicated.total()) if matcher == BY_COUNT else 0

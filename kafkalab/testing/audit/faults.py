@@ -22,7 +22,9 @@ from kafkalab.testing.audit.testbed import Script, Testbed, describe_request
 OUTAGE_FEED_INTERVAL_S: Final = 1.0
 """The interval between input writes while brokers restart. Writing more slowly spreads the input records over more of the outage."""
 FENCING_WAIT_S: Final = 30.0
-"""How long to wait for a killed broker to be fenced. If the broker was also the only controller, it is not fenced until it restarts."""
+"""The maximum time to wait for a killed broker to be fenced. A limit is needed because the broker may also be the only controller, in which
+case it is not fenced until it restarts.
+"""
 
 Steps = Iterator[str]
 """An iterator that advances a fault one step at a time and yields a progress message for each step. The caller monitors the application
@@ -37,11 +39,11 @@ class Fault:
     name: str
     rule: Rule
     apis: tuple[str, ...]
-    """The APIs whose requests can trigger the fault, in order of preference. The audit picks the first listed API that the application used
-    in the fault-free run.
+    """The APIs whose requests can trigger the fault, in order of preference. The audit skips any API that the application did not use in
+    the fault-free run, and picks the first one that remains.
     """
     lack: str
-    """The message that explains why the fault is not applicable if the application uses none of the APIs in ``apis``."""
+    """The message to show if the application uses none of the APIs in ``apis``. It explains why the fault is not applicable."""
     strike: str
     """A template describing the injected fault, with placeholders for the matched ``request`` and its ``broker``."""
     steps: Callable[[ClusterHost, int], Steps] | None = None
@@ -49,15 +51,15 @@ class Fault:
     may_stop: bool = False
     """Whether the application is allowed to exit with an error in response to this fault."""
     repeats: bool = False
-    """Whether the fault interrupts the application several times. The longest interruption is reported."""
+    """Whether the fault interrupts the application more than once. If so, the report shows the longest interruption."""
 
     def rule_for(self, api: str) -> Rule:
         """Build the fault injection rule that triggers this fault. ``api`` must be one of :attr:`apis`."""
         return replace(self.rule, api=api)
 
     def inject(self, testbed: Testbed, api: str) -> Script:
-        """Inject the fault at the application's first request to the given API. Fetch requests are ignored until the audit has started
-        writing input records.
+        """Inject the fault when the application sends its first request to the given API. Fetch requests do not trigger the fault until the
+        audit has started writing input records.
         """
         while api in api_names_with(ApiRole.READ) and not testbed.is_consuming:
             yield

@@ -25,10 +25,10 @@ from kafkalab.testing.audit.feed import Feed
 ROUNDS_PER_STAGE: Final = 4
 ROUND_INTERVAL_S: Final = 0.2
 WRITE_TIMEOUT_S: Final = 120.0
-"""The timeout for writing input records. It must be longer than the failover after a broker is killed."""
+"""The timeout for writing input records. It must leave enough time for a failover to complete after a broker is killed."""
 
 ExtraRecord = Callable[[Feed], NewRecord]
-"""A function that builds the extra record that a fault writes to an input topic."""
+"""A function that builds an extra record. A fault uses it to inject that record into an input topic."""
 
 
 class Stage(IntEnum):
@@ -40,7 +40,7 @@ class Stage(IntEnum):
 
 
 def numbers_in(feed: Feed, stage: Stage) -> range:
-    """Return the numbers of the input records that are written in the given phase of a run."""
+    """Return the range of record numbers to write as input during the given phase of a run."""
     return range(math.ceil(feed.size * (stage - 1) / len(Stage)), math.ceil(feed.size * stage / len(Stage)))
 
 

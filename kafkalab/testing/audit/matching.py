@@ -16,7 +16,7 @@ _MATCH: Final = re.compile(r"(?:([\w.-]+)=)?(count|key|value|(?:key|value|header
 
 
 class Matcher(NamedTuple):
-    """Specifies which part of an output record identifies that record when two runs are compared."""
+    """Specifies which part of an output record serves as its identifier. The identifier is used to match records between two runs."""
 
     part: str
     """``key``, ``value``, ``header`` or ``count``. With ``count``, only the number of records is compared."""

@@ -29,8 +29,8 @@ class AuditSetup:
     this value is instead the duration of the fault-free baseline run.
     """
     time_limit_s: float
-    """The time limit that applies separately to each of three phases: waiting for the application's first Kafka operation, recovering from
-    a fault, and processing the remaining input.
+    """The time limit for each phase. The three phases are waiting for the application's first Kafka operation, recovering from a fault, and
+    processing the remaining input.
     """
     expectation: Expectation | None = None
     """The delivery guarantee to check. By default (None), the audit checks at-least-once delivery if the application processes a finite set

@@ -25,7 +25,7 @@ class Work(StrEnum):
 
 
 WRITING: Final = frozenset({Work.PRODUCE, Work.COMMIT, Work.TRANSACTION})
-"""The operations that lose data if they fail and the application does not retry them."""
+"""The write operations. If one of these fails and the application does not retry it, data is lost."""
 WORK_OF: Final = {
     **dict.fromkeys(api_names_with(ApiRole.WRITE), Work.PRODUCE),
     **dict.fromkeys(api_names_with(ApiRole.READ), Work.FETCH),
@@ -36,8 +36,8 @@ WORK_OF: Final = {
     "SyncGroup": Work.MEMBERSHIP,
 }
 COMMIT_APIS: Final = ("OffsetCommit", "EndTxn", "ShareAcknowledge", "ShareFetch")
-"""The APIs that commit an application's progress, in order of preference. If the application uses several of them, crash faults are
-triggered by the one that comes first in this list.
+"""The APIs that commit an application's progress, in order of preference. Crash faults are triggered by the first API in this list that the
+application uses.
 """
 
 
@@ -64,7 +64,7 @@ def work_done_by(row: Row) -> Work | None:
 
 
 def subjects_of(row: Row) -> list[str]:
-    """Return the groups named in a request, or its partitions if it names no group."""
+    """Return the groups that a request refers to. If there are none, return the request's partitions."""
     # Use the group rather than the partitions where possible, because an idle consumer's ShareFetch requests list no partitions.
     return list(row.groups) or [str(partition) for partition in partitions_of(row)]
 
@@ -90,8 +90,8 @@ class Progress:
         or one of the same partitions.
         """
         self.longest_pause_ms = 0.0
-        """The longest time without a successful operation since the fault. Only the kind of operation that the fault interrupted is
-        considered.
+        """The longest gap in successful operations since the fault was injected. Only operations of the same kind as the interrupted
+        operation are counted.
         """
         self._subjects: set[str] = set()
 
@@ -113,7 +113,8 @@ class Progress:
             self.commit_apis.add(row.api)
         if (work := work_done_by(row)) is None:
             return
-        # Use the arrival time for an empty fetch, because such a fetch does not complete until its maximum wait time expires.
+        # For an empty fetch, use the arrival time rather than the completion time. The broker holds such a fetch until its maximum wait
+        # time expires.
         at_ms = row.arrived_ms if row.is_idle else row.ended_ms
         if 0 < self.struck_ms < row.arrived_ms and (self.struck is None or work is WORK_OF[self.struck.api]):
             self.longest_pause_ms = max(self.longest_pause_ms, at_ms - max(self.last_ms.get(work, 0.0), self.struck_ms))
@@ -127,7 +128,8 @@ class Progress:
     def steady_work(self, until_ms: float) -> frozenset[Work]:
         """Return the kinds of operation that the application performs regularly.
 
-        An operation counts as regular if it occurs in both halves of the period between the application's first operation and ``until_ms``.
+        The period from the application's first operation to ``until_ms`` is split in half. An operation counts as regular if it occurs in
+        both halves.
         """
         middle_ms = ((self.began_ms or until_ms) + until_ms) / 2
         return frozenset(work for work, first_ms in self.first_ms.items() if first_ms < middle_ms <= self.last_ms[work])

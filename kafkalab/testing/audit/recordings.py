@@ -31,7 +31,7 @@ class Recordings:
         return replace(self._options, path=path_of_part(self._path, name), title=name)
 
     def attach(self, case: Case) -> Case:
-        """Add the recording's path to a test case if the recording is being kept, and return the test case."""
+        """If the recording is being kept, add its path to the test case. Return the test case either way."""
         path = path_of_part(self._path, case.name)
         if case.run is None or not path.exists():
             return case

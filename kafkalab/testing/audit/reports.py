@@ -31,8 +31,8 @@ class Report:
     command: Sequence[str]
     cases: list[Case] = field(default_factory=list)
     error: str = ""
-    """The reason the audit has no overall result. The audit may have stopped early, been unable to compare records, or found no applicable
-    fault. Empty if there is a result.
+    """Explains why the audit has no overall result: it stopped early, could not compare records, or found no applicable fault. Empty if
+    there is a result.
     """
 
     def count(self, verdict: AuditVerdict) -> int:
@@ -77,7 +77,9 @@ def as_json(report: Report) -> str:
 
 
 def as_junit(report: Report) -> str:
-    """Format the report as JUnit XML: one test case per audit case, plus an error case if the audit has no result."""
+    """Format the report as JUnit XML, with one test case per audit case. If the audit itself ended with an error, an additional test case
+    reports that error.
+    """
     counts = {
         "tests": str(len(report.cases) + bool(report.error)),
         "failures": str(report.count(AuditVerdict.FAILED)),

@@ -23,7 +23,7 @@ class Strike:
     recovery_s: float | None
     """How long the application took to recover, or None if the interrupted operation never succeeded again."""
     missing: frozenset[Work] = frozenset()
-    """The operations that the application normally performs regularly, but did not resume after the fault."""
+    """The recurring operations that the application did not resume after the fault."""
     at_s: float | None = None
     """The time of the fault, measured from the start of the cluster."""
 

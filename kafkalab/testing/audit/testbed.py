@@ -35,16 +35,16 @@ class Testbed:
     time_limit_s: float
     progress: Progress = field(default_factory=Progress)
     rows: Sequence[Row] = ()
-    """The captured requests that have completed since the fault script last yielded, followed by the requests that are still in
-    progress.
+    """The captured requests. First come the requests that have completed since the fault script last yielded, and then those that are still
+    in progress.
     """
     is_consuming: bool = False
-    """Whether the application is ready for input records. If the fault script adds a fault injection rule as soon as this becomes true, the
-    rule is active before the first record is written.
+    """Whether the application is ready for input records. To have a rule in place before the first record is written, a fault script can
+    add the rule as soon as this becomes true.
     """
     is_underway: bool = False
-    """Whether the fault script has finished waiting for the request that triggers the fault. Once this is set, the script must enforce its
-    own timeouts.
+    """Whether the fault script is no longer waiting for a request to trigger the fault. From then on, the script must enforce its own
+    timeouts.
     """
     description: str = ""
     """A description of the injected fault. Empty until the fault has been triggered."""
@@ -56,8 +56,8 @@ class Testbed:
     def trigger(self, description: str, row: Row | None = None, at_ms: float | None = None, interval_s: float = ROUND_INTERVAL_S) -> None:
         """Record that the fault has been triggered, and continue writing input records.
 
-        :param row: the interrupted request. The application has recovered once the same operation succeeds. If None, any successful
-            operation counts as recovery.
+        :param row: the request that the fault interrupted. The application is considered recovered when it repeats that operation
+            successfully. If ``row`` is None, any successful operation counts as recovery.
         :param interval_s: the pause between input writes during the fault.
         """
         self.description, self.is_underway = description, True

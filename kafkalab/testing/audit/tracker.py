@@ -24,7 +24,9 @@ from kafkalab.testing.audit.matching import ANY_TOPIC, AUTOMATIC, Matcher
 FETCH_BYTES: Final = 1 << 20
 _GROUP_APIS: Final = ("OffsetFetch", "OffsetCommit", "TxnOffsetCommit", "ShareFetch")
 STREAMS_SUFFIXES: Final = ("-changelog", "-repartition")
-"""The contents of Kafka Streams' internal topics depend on timing, so these topics are not compared by default."""
+"""The name suffixes of Kafka Streams' internal topics. These topics are not compared by default, because their contents depend on
+timing.
+"""
 
 
 class RecordTracker:

@@ -18,8 +18,8 @@ from kafkalab.testing.audit.progress import WRITING, Work
 from kafkalab.testing.audit.runs import Run, Strike
 
 EARLY_EXIT_FRACTION: Final = 0.8
-"""If an application exits before this fraction of the fault-free run's duration has passed, the exit is attributed to the fault. This
-applies only if the application was still running at the end of the fault-free run.
+"""The threshold for an early exit, as a fraction of the baseline (fault-free) run's duration. If the application exits sooner than this,
+the exit is attributed to the fault. The threshold applies only if the application was still running at the end of the baseline run.
 """
 
 
@@ -157,7 +157,7 @@ def _verdict_after_fault(fault: AnyFault, run: Run, strike: Strike, baseline: Ru
         return AuditVerdict.FAILED, f"{exited}."
     if baseline.status is None and run.worked_s < EARLY_EXIT_FRACTION * baseline.worked_s:
         return AuditVerdict.FAILED, f"{exited}. Without a fault it keeps running."
-    # Count a clean exit after a restart as a recovery, because the restarted job may have no work left.
+    # If the job was restarted and then exited cleanly, treat it as recovered. It may simply have had no work left.
     if strike.recovery_s is not None or strike.work is Work.ANY:
         return AuditVerdict.RECOVERED, ""
     if strike.work in WRITING:

@@ -130,14 +130,14 @@ class Watch:
         elif not feed.released:
             feed.release(Stage.BEFORE_FAULT)
         elif feed.released < len(Stage) and not self._testbed.is_underway and now_ms() >= self._fed_ms + self._watch_ms:
-            # The application may need more input before it sends the request that triggers the fault.
+            # Feed more input, because the application may need it to reach the request that triggers the fault.
             feed.release(Stage(feed.released + 1))
 
     # --- deciding when to stop -------------------------------------------------------------------
 
     def _is_finished(self) -> bool:
-        """Whether the run can end although the application is still running. This is true once there is enough evidence for a verdict, or
-        the time limit has expired.
+        """Whether the run can end without waiting for the application to exit. The run can end once there is enough evidence for a verdict,
+        or when the time limit expires.
         """
         if self._plan is None:
             return self._is_baseline_finished()
@@ -147,8 +147,8 @@ class Watch:
             return not self._testbed.is_underway and now_ms() >= self._started_ms + allowed_ms
         if now_ms() >= max(self._settled_ms, self._fed_ms, self._extended_ms) + allowed_ms and not self._extend_if_catching_up():
             return True
-        # If the application exited on its own in the baseline run, wait for it to exit again. The exception is a fault that disrupts the
-        # application itself: a job that waits for a fixed number of records may never exit if it is restarted partway through.
+        # If the application exited on its own in the baseline run, wait for it to exit in this run too. Do not wait if the fault disrupts
+        # the application itself. A job that expects a fixed number of records may never exit if it is restarted partway through.
         if baseline.status is not None and not (isinstance(self._fault, ApplicationFault) and self._feed.partitions):
             return False
         if self._fault is not None and self._progress.resumed_ms is None:
@@ -187,8 +187,8 @@ class Watch:
         checked = {comparison.action for comparison in comparisons}
         incomplete = {comparison.action for comparison in comparisons if comparison.missing}
         if not incomplete:
-            # The --verify command checks work done outside Kafka. The audit cannot observe that work, which may continue after the last
-            # request.
+            # The --verify command checks work that the application does outside Kafka. The audit cannot observe that work, and the work may
+            # continue after the last Kafka request. Wait until the application has been idle for a while.
             return not self._setup.verify or self._idle_ms >= self._watch_ms
         is_input_committed = "committed" in checked - incomplete and not self._tracker.has_open_transaction
         return self._idle_ms >= (self._watch_ms if is_input_committed else self._limit_ms)
@@ -211,7 +211,8 @@ class Watch:
     # --- the result ------------------------------------------------------------------------------
 
     def _result(self, status: int | None, obstacle: str = "") -> Run:
-        # Check for an interrupt first. On Windows, Ctrl+C also terminates the application, and that exit must not be evaluated as a result.
+        # Check for an interrupt first. On Windows, Ctrl+C also terminates the application, and the audit must not mistake that exit for the
+        # application's own behavior.
         if self._interrupted.is_set():
             raise Interrupted
         progress, host, ended_ms = self._progress, self._testbed.host, now_ms()
@@ -227,8 +228,8 @@ class Watch:
             apis=frozenset(progress.apis),
             commit_apis=frozenset(progress.commit_apis),
             has_acknowledged_produce=progress.has_acknowledged_produce,
-            # With a fixed amount of input, the application eventually goes idle, so it cannot be expected to keep sending requests. The
-            # record comparison shows whether processing continued after the fault.
+            # If the input is finite, the application eventually goes idle, so a lack of requests is not a failure. The audit compares the
+            # records instead, to determine whether processing continued after the fault.
             steady_work=frozenset() if self._feed.partitions else progress.steady_work(ended_ms),
             strike=strike,
             obstacle=obstacle,
@@ -254,7 +255,9 @@ class Watch:
         return self._tracker.records()
 
     def _await_last_writes(self) -> None:
-        """Wait for replication and transaction markers, which can complete after the application has exited."""
+        """Wait until the last records have been replicated and their transaction markers have been written. This can happen after the
+        application has exited.
+        """
         exited_ms = now_ms()
         while now_ms() < exited_ms + self._watch_ms:
             self._tracker.refresh()

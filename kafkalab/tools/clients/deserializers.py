@@ -21,7 +21,9 @@ KINDS: Final = ("String", *_LAYOUTS, "UUID", "Bytes")
 
 
 def find_deserializer(java_class: str, encoding: str = "UTF-8") -> Deserialize | None:
-    """Look up a ``…Deserializer`` or a dump-log ``…Decoder``. Returns None for a class that needs a JVM."""
+    """Find the built-in equivalent of a Java ``…Deserializer`` class, or of a ``…Decoder`` class used by the dump-log tool. Return None if
+    the class can only run in a JVM.
+    """
     name = simple_name(java_class)
     kind = name.removesuffix("Deserializer").removesuffix("Decoder")
     if kind in _LAYOUTS:

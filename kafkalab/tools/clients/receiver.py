@@ -1,4 +1,4 @@
-"""A librdkafka consumer that selects the topics to read in the same way as the Java consumer."""
+"""A librdkafka consumer whose topic selection matches the Java consumer's behavior."""
 
 from __future__ import annotations
 

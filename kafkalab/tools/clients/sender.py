@@ -49,8 +49,8 @@ class Sender(ClientHandle):
                 self.serve_events()
                 when = "when the producer was stopped" if self._stop.status else f"after {self.max_block_ms} ms"
                 raise refusal(Errors.REQUEST_TIMED_OUT, f"Topic {self.topic} not present in metadata {when}.")
-        # The first metadata response came over the bootstrap connection. A second request makes librdkafka obtain its producer id
-        # immediately. Without this request, librdkafka would wait half a second, and that delay would inflate the measured latency.
+        # Send a second metadata request, because the first one went over the bootstrap connection. The second request makes librdkafka
+        # obtain its producer id immediately. Otherwise, librdkafka would wait half a second, which would inflate the measured latency.
         with suppress(KafkaException):
             self.client.list_topics(self.topic, METADATA_WAIT_S)
         self._partitions = itertools.cycle(range(count) if self._partitioner == "RoundRobinPartitioner" else [ANY_PARTITION])

@@ -17,8 +17,8 @@ INT_MAX: Final = 2**31 - 1
 _SWITCH: Final = ("true", "false")
 
 Rule = tuple[str, range | tuple[str, ...]]
-"""Describes how to translate a Java property. The first element is its librdkafka name, if different. The second is its valid range or
-values, where an empty tuple allows any string.
+"""How to translate a Java client property, as (librdkafka name, valid values). The name is empty if librdkafka uses the same name. The
+valid values are a range or a tuple, and an empty tuple allows any string.
 """
 
 _COMMON: Final[Mapping[str, Rule]] = {
@@ -78,8 +78,8 @@ _WITHOUT_RULE: Final = (
     *("compression.gzip.level", "compression.lz4.level", "compression.zstd.level", "default.api.timeout.ms"),
     *("exclude.internal.topics", "max.poll.records", "partition.assignment.strategy", "key.deserializer", "value.deserializer"),
 )
-"""The Java properties that are not translated directly to a librdkafka config. Some are handled separately. The rest are properties that
-Kafka's own tools override anyway.
+"""The Java properties that are not translated directly to a librdkafka config. They are either handled separately, or ignored because
+Kafka's own tools override them.
 """
 _MAY_BE_UNSET: Final = ("connections.max.idle.ms", "receive.buffer.bytes", "send.buffer.bytes")
 """Properties for which the Java value -1 translates to 0 in librdkafka."""
@@ -141,9 +141,8 @@ def consumer_settings(properties: Mapping[str, str], hint: Hint) -> Settings:
         # librdkafka cannot mix eager and cooperative assignors. If the list has both kinds, keep only the eager assignors, because the Java
         # consumer uses eager rebalancing in that case.
         settings["partition.assignment.strategy"] = ",".join([name for name in names if name != "cooperative-sticky"] or names)
-    # Override two librdkafka defaults. The default fetch.queue.backoff.ms would pause fetching for a second whenever the queue is full.
-    # librdkafka also requires fetch.max.bytes to be at least message.max.bytes, so the default for message.max.bytes would prevent small
-    # fetch sizes.
+    # Override two librdkafka defaults. The default fetch.queue.backoff.ms would pause fetching for a second whenever the queue is full. The
+    # default message.max.bytes would rule out small fetch sizes, because librdkafka requires fetch.max.bytes to be at least that large.
     return {**settings, "fetch.queue.backoff.ms": 5, "message.max.bytes": 1000}
 
 

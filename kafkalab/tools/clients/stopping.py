@@ -8,8 +8,8 @@ import time
 from typing import Any, Final, Self
 
 REPEAT_AFTER_S: Final = 0.3
-"""Signals received within this interval count as a single signal. The `timeout` command delivers its signal twice: to the process, and to
-its process group.
+"""Signals received within this interval count as a single signal. This is needed because the `timeout` command sends its signal twice: once
+to the process and once to its process group.
 """
 
 

@@ -102,8 +102,8 @@ def _names(client: ToolClient, resource: Resource, wanted: str | None = None) ->
         try:
             configured = configured_names(client, resource)
         except (Unsupported, BrokerError):
-            # The groups that have configs could not be listed, because the cluster is too old or the user lacks cluster permissions. Assume
-            # that the requested group may have configs.
+            # We could not find out which groups have configs, because the cluster is too old or the user has no permission on the cluster
+            # resource. Assume that the requested group is one of them.
             configured = [wanted] if wanted else []
         return sorted({*(group.group_id for group in list_groups(client)), *configured})
     return [*map(str, java.hash_order(client.retry(lambda: client.metadata(())).brokers, int)), ""]

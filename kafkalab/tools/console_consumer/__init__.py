@@ -77,7 +77,7 @@ def _start(call: ToolCall) -> tuple[int, int] | None:
 
 
 def accept_older(call: ToolCall, older: Mapping[str, Option]) -> None:
-    """Map deprecated options to their new names, with the messages that both console consumers use."""
+    """Map deprecated options to their new names. Both console consumers share these warning and error messages."""
     options.accept_older(
         call,
         {old: option.name for old, option in older.items()},

@@ -1,4 +1,4 @@
-"""Kafka's message formatters, chosen by their Java class names, and the ``--json`` format."""
+"""Implements Kafka's message formatters and the ``--json`` format. A formatter is selected by its Java class name."""
 
 from __future__ import annotations
 

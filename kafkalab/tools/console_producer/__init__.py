@@ -48,7 +48,9 @@ _SHORTHANDS: Final = {
     "metadata-expiry-ms": ("metadata.max.age.ms", "300000"),
     "max-block-ms": ("max.block.ms", "60000"),
 }
-"""For each option that is shorthand for a producer property, the property's name and this tool's default value for it."""
+"""The options that are shorthand for producer properties. Each option maps to the property name and the default value that this tool
+uses.
+"""
 _READER_PROPERTY: Final = Option("reader-property", f"Line reader property: {', '.join(PROPERTIES)}.", "KEY=VALUE")
 _OLDER: Final = {"producer-property": options.COMMAND_PROPERTY, "producer.config": COMMAND_CONFIG, "property": _READER_PROPERTY}
 

@@ -62,7 +62,9 @@ def string_hash(text: str) -> int:
 
 
 def hash_order(keys: Iterable[T], hash_code: Callable[[Any], int] = string_hash, *, capacity: int = 16) -> list[T]:
-    """Sort keys in the iteration order of a ``HashMap`` with this initial capacity. Kafka's tools print many lists in that order."""
+    """Sort keys into the order in which a Java ``HashMap`` with the given initial capacity would iterate over them. Kafka's tools print
+    many lists in that order.
+    """
     unique = dict.fromkeys(keys)
     buckets = 1
     while buckets < capacity or len(unique) > buckets * 3 // 4:

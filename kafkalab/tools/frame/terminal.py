@@ -1,4 +1,4 @@
-"""Colored output, control character escaping and the progress line. These features apply only when writing to a terminal."""
+"""Colors the output, escapes control characters and shows a progress line. These features apply only when the output is a terminal."""
 
 from __future__ import annotations
 

@@ -145,8 +145,8 @@ class RequestedReset:
         if self._option == "to-current" and change.old is not None:
             return change.old.offset
         if self._target.kind == "time" and change.new == change.log.stop:
-            # With --export, send the warning to stderr. Kafka's tool writes it into the exported CSV, which makes the file impossible to
-            # import.
+            # With --export, send the warning to stderr. Kafka's tool writes the warning into the exported CSV, and the resulting file
+            # cannot be imported.
             say = call.warn if call.has("export") else call.print
             say(f"\nWarn: Partition {number} from topic {topic} is empty. Falling back to latest known offset.", style="warning")
             if change.log:

@@ -91,10 +91,10 @@ def error_data(error: ToolError | None) -> dict[str, str | None]:
 
 
 def lenient_status(call: ToolCall, failures: object) -> int:
-    """Return the exit status for an operation whose failure Kafka's tool ignores by exiting with status 0.
+    """Return the exit status for an operation. Used where Kafka's tool exits with status 0 even if the operation fails.
 
-    The status is normally 0, for compatibility. With ``--json``, a failure results in status 1. This cannot break scripts written for
-    Kafka, whose tools have no such option.
+    For compatibility with Kafka, the status is normally 0. With ``--json``, a failure results in status 1. Scripts written for Kafka are
+    unaffected, because Kafka's tools have no ``--json`` option.
     """
     return int(call.is_json and bool(failures))
 

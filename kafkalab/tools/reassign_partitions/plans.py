@@ -122,7 +122,8 @@ def generate(call: ToolCall) -> None:
     brokers = brokers_in_service(call.client)
     present = current_plan(call.client, require_topics(call.client, topics, UNKNOWN_TOPIC), brokers)
     racks = _racks(call, wanted, brokers)
-    # During a reassignment, the metadata lists both old and new replicas. A plan based on both would increase the replication factor.
+    # During a reassignment, the metadata lists both the old and the new replicas. Leave out the replicas that are being removed, or the
+    # generated plan would increase the replication factor.
     settled = dict(present.replicas)
     for partition, move in list_reassignments(call.client).items():
         if partition in settled:

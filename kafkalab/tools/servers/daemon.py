@@ -33,9 +33,9 @@ def output_file(node_id: int, stem: str = "kafkaServer") -> Path:
 
 
 def start_daemon(words: Sequence[str], output: Path, started: str, what: str = "node") -> str:
-    """Run ``kafkalab`` with these arguments, wait for an output line that starts with ``started``, and return the line.
+    """Run ``kafkalab`` with the given arguments. Wait for an output line that has the prefix given in ``started``, and return that line.
 
-    :raises ToolError: when the process exits first. The message includes its last output line.
+    :raises ToolError: if the process exits during startup. The message includes the last line of its output.
     """
     try:
         output.parent.mkdir(parents=True, exist_ok=True)

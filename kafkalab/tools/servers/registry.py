@@ -21,8 +21,8 @@ import platformdirs
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock
 
 REGISTRY_VARIABLE: Final = "KAFKALAB_SERVERS"
-"""The environment variable that overrides the directory in which running nodes are registered. Jobs that run as the same user can set
-different directories to avoid stopping each other's nodes.
+"""The environment variable that overrides the directory in which running nodes are registered. If several jobs run as the same user, each
+can use its own directory so that it does not stop the other jobs' nodes.
 """
 _MARKER_FILE: Final = "kafkalab-server"
 """A marker file that a node creates after it has locked its registry directory. Other processes must not try to acquire that lock until
@@ -31,11 +31,13 @@ this file exists.
 
 
 class StopRequest(StrEnum):
-    """The kinds of stop request, in order of precedence. Each value is the name of the file that is created to make the request."""
+    """The kinds of stop request, in order of precedence. Each value is a file name, and creating that file makes the request."""
 
     KILL = "kill"
     WITH_QUORUM = "stop-with-quorum"
-    """The other controllers are also being stopped, so a controlled shutdown request may never receive a response."""
+    """Stop as part of a shutdown of the whole quorum. The other controllers are stopping too, so a controlled shutdown request may never
+    receive a response.
+    """
     IN_ORDER = "stop"
 
 
@@ -99,14 +101,14 @@ def _node_in(folder: Path) -> RunningNode | None:
         _remove(folder)
         return None
     node_id, _, roles = holder.note.partition(" ")
-    # The lock file may not contain a node id. In that case, the lock is held by a process that is only testing it, or by a node that is
-    # about to release it.
+    # If the lock file has no node id, the lock holder is not a running node. It is either a process that is only testing the lock, or a
+    # node that is about to release the lock.
     return RunningNode(folder, int(node_id), frozenset(roles.split(",")), holder.pid) if node_id.isdecimal() else None
 
 
 def _remove(folder: Path) -> None:
     """Delete a node's registry entry. Only known files are deleted, and the directory is removed only if it is then empty."""
-    with suppress(OSError):  # Another process has the lock file open and will remove the entry later.
+    with suppress(OSError):  # If another process has the lock file open, that process will remove the entry later.
         for name in (*StopRequest, LOCK_FILE, _MARKER_FILE):
             (folder / name).unlink(missing_ok=True)
         folder.rmdir()

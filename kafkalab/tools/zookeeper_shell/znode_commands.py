@@ -64,8 +64,8 @@ class ZnodeCall:
         raise ToolError(_REFUSALS.get(reply.error, f"KeeperErrorCode = {reply.error} for ") + path, hint=hint)
 
     def subtree(self) -> Iterator[str]:
-        """Yield the command's znode path and the paths of all its descendants. All children of a znode are yielded before any of its
-        grandchildren.
+        """Yield the znode path given in the command, followed by the paths of all its descendants. A znode's children are all yielded
+        before any of its grandchildren.
         """
         self.ask(OpCode.GET_DATA)
         yield self.words[0]
@@ -106,8 +106,8 @@ def _date(ms: int) -> str:
 
 
 def _acls(text: str) -> tuple[ZnodeAcl, ...]:
-    """Parse a list of ACLs. One invalid entry causes the whole list to be rejected. ZooKeeper's own shell skips invalid entries, which can
-    lock the user out of the znode.
+    """Parse a list of ACLs, and reject the whole list if any entry is invalid. This is stricter than ZooKeeper's own shell, which skips
+    invalid entries and can lock the user out of the znode as a result.
     """
     acls = []
     for entry in text.split(","):

@@ -33,7 +33,9 @@ if TYPE_CHECKING:
 _log = logging.getLogger(__name__)
 
 WORKERS: Final = 8
-"""The maximum number of concurrent commands. A controlled shutdown can be slow and must not block other commands."""
+"""The maximum number of commands that can run at the same time. Commands run concurrently so that a slow controlled shutdown does not block
+the others.
+"""
 
 
 class Host(Protocol):

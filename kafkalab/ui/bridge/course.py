@@ -61,8 +61,8 @@ class LessonCourse(QObject):
         self.reload()
 
     def series_of(self, entry: LessonEntry) -> list[LessonEntry]:
-        """Return the list that a lesson belongs to. This is the built-in course, the troubleshooting exercises ("mysteries"), or the
-        lessons in the teacher's directory.
+        """Return the series that a lesson belongs to: the built-in course, the mystery lessons (troubleshooting exercises), or the lessons
+        in a teacher's directory.
         """
         if any(lesson.key == entry.key for lesson in self.own):
             return [lesson for lesson in self.own if lesson.is_mystery == entry.is_mystery]
@@ -73,9 +73,7 @@ class LessonCourse(QObject):
         return [lesson.key for lesson in self.series_of(entry)].index(entry.key) + 1
 
     def after(self, entry: LessonEntry) -> LessonEntry | None:
-        """Return the lesson that follows the given lesson. The last lesson of the course is followed by the first troubleshooting exercise
-        ("mystery").
-        """
+        """Return the lesson that follows the given lesson. After the last lesson in the course comes the first mystery lesson."""
         keys = [lesson.key for lesson in self.own]
         if entry.key in keys[:-1]:
             return self.own[keys.index(entry.key) + 1]

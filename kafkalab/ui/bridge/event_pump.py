@@ -20,19 +20,19 @@ from kafkalab.ui.model.rewind.history import ModelHistory
 
 EVENTS_PER_FRAME_MAX: Final = 500
 PUMP_INTERVAL_MS: Final = 33
-"""The interval between telemetry polls, about 30 per second. The display should be at most 100 ms out of date, and this interval leaves
-time for a slow frame.
+"""The interval between telemetry polls, which gives about 30 polls per second. This keeps the display within 100 ms of the cluster's state,
+with time to spare for a slow frame.
 """
 IDLE_INTERVAL_MS: Final = int(SAMPLE_INTERVAL_MS)
-"""The telemetry poll interval while no events arrive. Polling is then needed only to update the displayed rates."""
+"""How often to poll for telemetry when no events are arriving. At such times, polling only keeps the displayed rates up to date."""
 IDLE_AFTER: Final = 60
-"""Polling slows down after this many consecutive polls return no events. With a lower value, the animation of quorum votes would stutter,
-because it advances once per poll.
+"""Polling slows down after this many consecutive polls return no events. The quorum vote animation advances once per poll, so slowing down
+any sooner would make it stutter.
 """
 NEWS_WAIT_S: Final = 5.0
 REST_FACTOR: Final = 3
-"""After each poll, pause for the poll's CPU time multiplied by this factor, so that the UI has time to handle input and repaint. The pause
-is capped at the idle poll interval.
+"""The length of the pause after each poll, as a multiple of the CPU time that the poll took. The pause gives the UI time to handle input
+and repaint. It is capped at the idle poll interval.
 """
 
 
@@ -124,8 +124,8 @@ class EventPump(QObject):
             self._timer.setInterval(max(PUMP_INTERVAL_MS, rest_ms))
 
     def _on_telemetry(self) -> None:
-        # Do not poll on every notification. Notifications pile up during a slow poll, and more would arrive during each extra poll, which
-        # would freeze the app.
+        # Polling on every notification would freeze the app. Notifications pile up during a slow poll, and each one would trigger another
+        # poll, during which even more would arrive.
         if self.is_running and self._quiet >= IDLE_AFTER and time.monotonic() >= self._rest_until_s:
             self.pump_once()
 

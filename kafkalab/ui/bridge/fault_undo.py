@@ -40,7 +40,7 @@ class FaultUndo(QObject):
         gateway.finished.connect(self._finished)
 
     def _started(self, command: SubmittedCommand) -> None:
-        # Skip commands that the undo stack itself issued. Those commands can be recognized because they always have a result callback.
+        # Skip commands that were issued by the undo stack. They are identified by their result callback, which the undo stack always sets.
         if command.asked is not None and command.on_result is None:
             calls = command.asked.calls if isinstance(command.asked, Several) else [command.asked]
             self._ways_back[command.number] = [back for step in calls for back in _undo_calls(step, self._cluster)]
@@ -54,7 +54,9 @@ class FaultUndo(QObject):
 
 
 def _undo_calls(asked: Call, cluster: ClusterModel) -> Iterator[Call]:
-    """Yield the calls that would undo the ``asked`` call and restore the current state. Yields no calls if ``asked`` is not a fault."""
+    """Yield the calls that would return the cluster to its current state after ``asked`` has run. Yields nothing if ``asked`` does not
+    inject a fault.
+    """
     name, values = asked.name, asked.values
     if name in _OPPOSITES:
         yield call(_OPPOSITES[name], values["node_id"])
@@ -72,8 +74,8 @@ def _link_undo_calls(name: str, ends: list[int], cluster: ClusterModel) -> Itera
     if name in _IMPAIRMENTS:
         yield call(name, *map(party, ends), 0)
     elif name != "heal":
-        # A network partition can only be undone by healing its links. Skip links that were already down before this command, because
-        # healing them even briefly would deliver their buffered data.
+        # To undo a network partition, heal each of its links. Skip links that were already down before this command. Healing such a link
+        # even briefly would deliver its buffered data.
         for other in ends[1:] or [node_id for node_id in cluster.nodes if node_id != ends[0]]:
             before = cluster.faults.between(ends[0], other)
             if before is None or not (before.is_cut and before.is_alike):

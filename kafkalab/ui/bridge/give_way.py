@@ -1,7 +1,7 @@
 """Makes a CPU-bound thread yield while the UI paints.
 
-Qt calls into Python hundreds of times per frame. While another thread is busy, each call can wait a full switch interval (5 ms) for the
-GIL.
+Qt calls into Python hundreds of times per frame. If another thread is busy, each call may have to wait up to 5 ms (Python's thread switch
+interval) for the GIL.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ WAIT_MAX_S: Final = 0.1
 class GiveWay(QObject):
     """Keeps a busy worker thread from starving the UI.
 
-    Create this object in the Qt thread. The worker should call the object frequently. Once the worker has used up its time slice, the call
-    blocks for one iteration of the Qt event loop.
+    Create this object in the Qt thread, and call it frequently from the worker thread. If the worker has used up its time slice, the call
+    blocks until the Qt event loop has run once.
     """
 
     _asked = Signal()

@@ -14,9 +14,7 @@ _SHARED_ITEMS: Final = "shortcuts/"
 
 
 class GuestSettings(WindowSettings):
-    """The settings of a lesson window. Only preferences are read from and written to the settings file. All other settings are
-    temporary.
-    """
+    """The settings for a lesson window. Only the user's preferences are backed by the settings file. All other settings are temporary."""
 
     def __init__(self, host: WindowSettings, own: Mapping[str, object]) -> None:
         super().__init__(host._store)

@@ -1,7 +1,7 @@
-"""Lets a second app instance bring the first instance's window to the front when both use the same data directory.
+"""If a second app instance is started on the same data directory, brings the first instance's window to the front.
 
-The first instance listens on a local socket whose name is derived from the directory path. The socket is not used to detect whether the
-directory is in use. The directory lock serves that purpose.
+The first instance listens on a local socket whose name is derived from the directory path. Other instances check the directory lock, not
+this socket, to find out whether the directory is in use.
 """
 
 from __future__ import annotations
@@ -59,8 +59,8 @@ class WindowSocket(QObject):
 
     def _accept(self) -> None:
         while (connection := self._server.nextPendingConnection()) is not None:
-            # There may be nothing to read, because has_window() connects without sending data. raise_window() sends RAISE as soon as it
-            # connects.
+            # A connection from raise_window() sends RAISE immediately. A connection from has_window() sends no data, so there may be
+            # nothing to read.
             if not connection.bytesAvailable():
                 connection.waitForReadyRead(WORD_MS)
             if bytes(connection.read(len(RAISE)).data()) == RAISE:

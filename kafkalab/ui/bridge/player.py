@@ -13,8 +13,8 @@ from kafkalab.ui.model.rewind.history import ModelHistory, Replay
 SPEEDS: Final = (1 / 20, 1 / 10, 1 / 4, 1 / 2, 1.0, 2.0, 4.0)
 FRAME_MS: Final = 33
 STRIDE_MAX_S: Final = 0.2
-"""The maximum elapsed time that one playback step may cover. This limit makes playback slow down on a busy machine, instead of jumping
-ahead in ever larger steps.
+"""The maximum amount of real time that one playback step can catch up on. On a busy machine, playback therefore slows down instead of
+jumping ahead in ever larger steps.
 """
 
 
@@ -22,7 +22,7 @@ class Player(QObject):
     """The playback controller. The live model keeps updating regardless of what is displayed."""
 
     played = Signal(object)
-    """Emits a ``ChangeSet`` for the displayed model. Not emitted for ordinary updates of the live model."""
+    """Emits a ``ChangeSet`` that describes changes to the displayed model. Routine updates to the live model do not emit this signal."""
     jumped = Signal()
     """Emitted after seeking or returning to the live view."""
     pace_changed = Signal()
@@ -101,7 +101,7 @@ class Player(QObject):
         self.show(self.at_ms)
 
     def play(self) -> None:
-        """Resume playback. At the end of a recording file, restart from the beginning."""
+        """Resume playback. If playback has reached the end of a recording file, restart from the beginning."""
         if self._replay is None:
             return
         if self.at_ms >= self.history.end_ms and not self.has_cluster:

@@ -95,7 +95,7 @@ class Programs(QObject):
         self._advance()
 
     def start(self, program: ClientProgram) -> None:
-        """Start a built-in client. If its topic does not exist, the topic is created first, except on an external cluster."""
+        """Start a built-in client, creating its topic first if necessary. The topic is not created on an external cluster."""
         self._create_missing_topics(program.spec)
         self.roster.start(program)
 

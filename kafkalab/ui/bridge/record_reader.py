@@ -137,7 +137,7 @@ class RemoteListing:
 
 
 def metadata_log_directory(host: object, node_id: int) -> str:
-    """The metadata log directory of a node in the app's own cluster, or an empty string."""
+    """Return a node's metadata log directory if the app hosts the cluster. Otherwise, return an empty string."""
     try:
         folder = getattr(host, "data_dir", None)
     except HostError:

@@ -1,5 +1,5 @@
-"""Provides access to the logs of individual replicas. Kafka clients cannot read these logs, so this works only for a running cluster that
-KafkaLab hosts.
+"""Provides access to the logs of individual replicas. These logs are not available through a Kafka client, so the cluster must be running
+and hosted by KafkaLab.
 """
 
 from __future__ import annotations

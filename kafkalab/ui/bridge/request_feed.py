@@ -24,11 +24,11 @@ __all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot", "read_rows", "all_reques
 PAUSE_MS: Final = 150
 PAUSE_MAX_MS: Final = 1_000
 PAUSE_PER_WORK: Final = 3
-"""After each update, the request list pauses for that update's CPU time multiplied by this factor. This limits CPU usage to a quarter of a
-core under load.
+"""The length of the pause after each request list update, as a multiple of the CPU time that the update took. Under load, the pauses limit
+CPU usage to a quarter of a core.
 """
 RELEASE_AFTER_MS: Final = 60_000
-"""The UI frees its copy of the captured requests when no request list has been visible for this long."""
+"""How long the UI keeps its copy of the captured requests after the last request list is hidden."""
 CHUNKS_PER_STEP: Final = 32
 PREPARED_ROWS: Final = 40
 
@@ -78,7 +78,7 @@ class RequestFeed(QObject):
         self.listing: RequestListing | None = None
         self.snapshot: Snapshot | None = None
         self.until_ms: Callable[[], float | None] = lambda: None
-        """A callback that returns the point in time that the UI has been rewound to, or None in the live view."""
+        """A callback that returns the displayed time if the UI has been rewound, or None in the live view."""
         self._host = cast("CapturedRequests", gateway.host)
         self._jobs = jobs
         self._prepare = prepare
@@ -103,7 +103,7 @@ class RequestFeed(QObject):
             self._job.cancel()
 
     def configure(self, *, size_mb: float | None = None, nodes: bool | None = None) -> None:
-        """Set the size of the capture buffer, or turn the capture of inter-node requests on or off."""
+        """Change the capture settings: the buffer size, and whether requests between nodes are captured."""
 
         def work(_: Job) -> None:
             # Read the current capture settings, because they may have changed since the last snapshot.

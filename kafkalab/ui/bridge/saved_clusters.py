@@ -150,10 +150,10 @@ class Switcher(QObject):
             return Listed(entry, is_open, problem=str(error))
 
     def read_compose(self, path: Path) -> tuple[SavedCluster, dict[str, list[str]]]:
-        """Parse a Compose file. Return the cluster that it defines, and a report for the user, grouped into sections. Do not call this from
-        the Qt thread.
+        """Parse a Compose file. Return the cluster that it defines and the sections of a report for the user. Do not call this from the Qt
+        thread.
 
-        :raises HostError: if the file is invalid or has no cluster that can be started.
+        :raises HostError: if the file is invalid or does not define a cluster that KafkaLab can start.
         """
         from kafkalab.lab.containers.compose.cluster import read_compose
         from kafkalab.lab.containers.compose.project import override_file

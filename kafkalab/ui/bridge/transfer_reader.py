@@ -30,7 +30,7 @@ class TransferReader:
         """Return the topic's recent writes, reads and offset commits, based on the last ``count`` captured requests of each kind. The
         result is empty if the cluster is not running.
         """
-        # The protocol schemas are slow to import, so they are kept out of the app's startup.
+        # Import the protocol schemas lazily, because they would slow down the app's startup.
         from kafkalab.analysis.requests.topic_capture import TopicCapture
 
         capture, is_past = self._capture, until_ms < inf

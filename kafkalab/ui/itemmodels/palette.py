@@ -35,11 +35,11 @@ class PaletteEntry:
 
 
 def _with_glossary_entries(query: str, matches: list[PaletteEntry], entries: Sequence[PaletteEntry]) -> list[PaletteEntry]:
-    """Add matching glossary entries to the search results. An entry matches if it contains the query. Commands and cluster resources that
-    also contain the query rank higher.
+    """Add the glossary entries that contain the query to the search results. They rank below any commands and cluster resources that also
+    contain the query.
 
-    If the query exactly matches a glossary term, other results outrank that term only if they start with the query. For example, typing
-    ``broker`` lists an actual broker first, but typing ``commit`` lists the glossary entry first.
+    If the query exactly matches a glossary term, the glossary entry ranks above all results except those that start with the query. For
+    example, typing ``broker`` lists an actual broker first, but typing ``commit`` lists the glossary entry first.
     """
     typed = " ".join(query.casefold().split())
     fits = [

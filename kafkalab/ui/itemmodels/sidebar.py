@@ -1,4 +1,4 @@
-"""The sidebar's tree model: the cluster and its nodes, topics and their partitions, applications and their groups.
+"""The sidebar's tree model. It lists the cluster with its nodes, each topic with its partitions, and each application with its groups.
 
 Each update compares the desired rows with the existing rows. Rows that remain keep their index, which preserves their selection and
 expansion state.

@@ -45,8 +45,8 @@ class Face:
     starts_expanded: bool = False
 
     def without_prefix(self, prefix: str) -> Face:
-        """Remove the folder's prefix from the text of a row inside that folder. The row's symbol is removed too, because the indentation
-        leaves little room.
+        """Shorten a row inside a folder by removing the name prefix that the folder represents. The row's symbol is removed too, because
+        the indentation leaves little room.
         """
         return replace(self, text=self.text.removeprefix(prefix), hidden_prefix=prefix, glyph="") if prefix else self
 
@@ -91,7 +91,8 @@ def application_rows(cluster: ClusterModel, matches: Callable[[str], bool]) -> l
     """Build the sidebar rows for applications and groups. If all members of a group belong to one application, the group is nested under
     that application. Otherwise, the group is listed separately.
     """
-    # Omit applications for an external cluster. Only their group membership is known, so their pages would be empty.
+    # Do not list applications for an external cluster. Their pages would be empty, because nothing is known about them except their group
+    # membership.
     applications = {} if cluster.attachment else cluster.applications
     groups: dict[str, dict[str, Face]] = {}
     for group in cluster.groups.values():
@@ -115,7 +116,7 @@ def _folded(owner: Link | LinkKind, faces: Mapping[str, Face]) -> list[Row]:
             return Row(faces[entry].without_prefix(parent.prefix))
         key, text = Folder(owner, entry.prefix), entry.prefix.removeprefix(parent.prefix)
         if 2 * entry.size > parent.size or parent.size <= UNFOLDED_MAX:
-            # If most names share this prefix or the list is short, show the prefix as a heading with the names expanded below it.
+            # Show the prefix as an expanded heading if more than half of the names share it, or if the list is short.
             face = Face(key, text, tone=Tone.MUTED, hidden_prefix=parent.prefix, starts_expanded=True)
         else:
             face = Face(key, text.rstrip(SEPARATORS), remark=format_count(entry.size), hidden_prefix=parent.prefix)
@@ -139,8 +140,8 @@ def application_face(cluster: ClusterModel, application: Application) -> Face:
         tone=Tone.TEXT if application.is_running else Tone.MUTED,
         tip=_joined(application.library, trn("{n} run", "{n} runs", application.runs) if application.runs > 1 else ""),
         remark=remark,
-        # Start collapsed if the application's only group has the same name, because the group's row would just repeat the application's
-        # row.
+        # Collapse the application's row by default if it has a single group with the same name as the application. The group's row would
+        # add no information.
         starts_expanded=len(cluster.applications) + len(cluster.groups) <= UNFOLDED_MAX and application.groups != (application.name,),
     )
 

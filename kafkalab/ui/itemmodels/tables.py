@@ -149,7 +149,8 @@ class TableModel(QAbstractTableModel, Generic[Row]):
 
 
 class SortedTable(TableModel[Any]):
-    """A filtered and sorted view of another table model. The sort is stable, so the user can sort by several columns in turn.
+    """A filtered and sorted view of another table model. The sort is stable, so rows with equal values keep their order from the column
+    that the user sorted by previously.
 
     ``QSortFilterProxyModel`` would call into Python for every comparison, which is too slow for a thousand continuously updated rows.
     """

@@ -24,7 +24,9 @@ RowTest = Callable[[TimelineRow], bool]
 
 
 def row_test(text: str) -> RowTest | None:
-    """Build a filter predicate: each word must be present, or absent if it starts with ``!``. Returns None for an empty filter."""
+    """Build a predicate from the filter text. A row must contain every word, except that a word prefixed with ``!`` must not appear. Return
+    None if the filter is empty.
+    """
     words = text.casefold().split()
     wanted = [word for word in words if not word.startswith("!")]
     unwanted = [word[1:] for word in words if len(word) > 1 and word.startswith("!")]

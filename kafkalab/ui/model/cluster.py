@@ -67,7 +67,7 @@ from kafkalab.ui.model.timeline.zookeeper import EnsembleNarrator
 
 SPARKLINE_POINTS: Final = 60
 FIRST_ELECTIONS_MS: Final = 5_000.0
-"""The grace period after startup during which a partition without a leader or followers is not treated as a problem. It is needed because
+"""For this long after startup, a partition without a leader or followers is not treated as a problem. The grace period is needed because
 the initial leader elections are reported only after the brokers are unfenced.
 """
 
@@ -146,7 +146,7 @@ class ClusterModel:
         fault_narrator = FaultNarrator(self._timeline, self.failover, self.node_name)
 
         self._is_starting = True  # Set when all brokers are down. Cleared once the brokers have started and leaders have been elected.
-        # The time of the last network fault event. The updated fault state arrives after the event, so the timestamp is kept until then.
+        # The time of the last network fault event. It is saved for use with the updated fault state, which arrives after the event.
         self._links_changed_at_ms = -1.0
         self._sampled_at_ms = -1.0
         self._event_handlers = merge(
@@ -259,7 +259,7 @@ class ClusterModel:
 
     @property
     def client_words(self) -> str:
-        """The number of connected clients as text, such as ``7``, or ``7 or 8`` if some clients cannot be distinguished."""
+        """The number of connected clients as text, such as ``7``. If some clients cannot be told apart, the text looks like ``7 or 8``."""
         return count_words(*self._clients.count)
 
     def role_of_server(self, node: Node) -> tuple[str, Tone]:
@@ -389,8 +389,8 @@ class ClusterModel:
     # --- showing another moment ------------------------------------------------------------------
 
     def alias(self) -> ClusterModel:
-        """Create a second model object that shares this model's state. Views can keep a permanent reference to that object, because
-        :meth:`share_state_with` can later point it at another model.
+        """Create a second model object that shares this model's state. :meth:`share_state_with` can later switch the new object to another
+        model's state, so views never need to replace their reference to it.
         """
         alias = object.__new__(type(self))
         alias.share_state_with(self)

@@ -1,6 +1,7 @@
 """Builds connection instructions for clients on this machine, in containers and on other machines.
 
-The instructions contain the bootstrap address or, if the clients cannot connect yet, a command that enables access.
+The instructions normally give the bootstrap address. If the clients cannot reach the cluster yet, the instructions give a command that
+enables access instead.
 """
 
 from __future__ import annotations
@@ -37,7 +38,8 @@ class ConnectionInstructions:
 def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, platform: str) -> tuple[ConnectionInstructions, ...]:
     """Connection instructions for this machine, for a container and for a remote machine.
 
-    :param platform: as in ``sys.platform``. Docker Desktop, on macOS and Windows, lets containers reach the host's loopback interface.
+    :param platform: a ``sys.platform`` value. The instructions differ on macOS and Windows, where Docker Desktop lets containers reach the
+        host's loopback interface.
     """
     if not listeners:
         return ()

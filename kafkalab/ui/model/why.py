@@ -15,7 +15,7 @@ from kafkalab.ui.model.state.ledger import Scope
 
 
 class Moment(NamedTuple):
-    """Asks why a node, partition, group or the quorum was in a particular state at a given time."""
+    """A query for the reason why a node, partition, group or the quorum was in a particular state at a given time."""
 
     link: Link
     at_ms: float = inf
@@ -44,7 +44,7 @@ class CountOf(NamedTuple):
 
 
 class EntryOf(NamedTuple):
-    """Asks what caused a ledger entry, such as a range of lost records. More records may still be added to the entry."""
+    """A query for the cause of a ledger entry, such as a range of lost records. The entry may still grow after the query is created."""
 
     kind: str
     topic: str
@@ -60,4 +60,4 @@ class EntryOf(NamedTuple):
 
 
 Question = Link | Moment | ErrorOf | CountOf | EntryOf | ev.Event
-"""Anything that the *Why?* feature can explain. A plain ``Link`` asks why its target is in its current state."""
+"""Anything that the *Why?* feature can explain. For a plain ``Link``, the question is why the linked entity is in its current state."""

@@ -73,7 +73,7 @@ class WindowContext(QObject):
     menu_requested = Signal(object, QPoint)  # emits the Link and the screen position
     link_shown = Signal(object)  # emits the Link
     help_requested = Signal(str)
-    explanation_requested = Signal(object)  # emits a Link; the timeline should show the latest event for its target
+    explanation_requested = Signal(object)  # asks the timeline to show the latest event for the given Link
 
     def __init__(
         self, window: QMainWindow, live: ClusterModel, gateway: CommandGateway, settings: WindowSettings, *, has_cluster: bool = True
@@ -90,9 +90,7 @@ class WindowContext(QObject):
         self.recording_words = ""
         """A description of the recording file."""
         self.hides_diagnoses = False
-        """Whether diagnoses are hidden. True during a troubleshooting exercise (a mystery), in which the user has to find the cause of a
-        problem.
-        """
+        """Whether diagnoses are hidden. True during a mystery lesson, in which the user has to find the cause of a problem."""
         self.gateway = gateway
         self.settings = settings
         """Layout and preferences, which ``--reset-window`` clears."""
@@ -147,7 +145,7 @@ class WindowContext(QObject):
         return self.player.is_past
 
     def live_only_message(self) -> str:
-        """The message shown while rewinding by views that support only live data. Empty while the UI is live."""
+        """The message that a view displays if it supports only live data and the user has rewound. Empty while the UI is live."""
         if not self.has_cluster:
             return tr("This data is not included in recordings. It requires a running cluster.")
         text = tr("Live data: this tab does not rewind to {time}.")
@@ -201,7 +199,7 @@ class WindowContext(QObject):
     def add_tab(
         self, page: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
     ) -> Tab:
-        """Add a tab to a page. ``shows`` lists the kinds of entity for which :meth:`show_link` opens this tab."""
+        """Add a tab to a page. :meth:`show_link` opens this tab for the link kinds listed in ``shows``."""
 
         def build_content() -> QWidget:
             content = self.adopt(build())
@@ -248,13 +246,13 @@ class WindowContext(QObject):
         picture.action_requested.connect(self.take_notice_action)
 
     def add_inspector_button(self, kinds: Iterable[LinkKind], action: str, text: str = "") -> None:
-        """Add an inspector button for an action, shown while an entity of one of these kinds is selected."""
+        """Add a button for an action to the inspector. The button appears while the selected entity is of one of the given kinds."""
         for kind in kinds:
             self.inspector.add_button(kind, action, text)
 
     def add_drop_handler(self, text: str, accepts: Callable[[Path], bool], take: Callable[[Path], object]) -> None:
-        """Register a handler for files dropped on the window. If several handlers accept a file, the user picks from a menu, where ``text``
-        is this handler's label.
+        """Register a handler for files dropped on the window. If several handlers accept a file, the user picks one from a menu. ``text``
+        is this handler's label in that menu.
         """
         self.drop_handlers.append(DropHandler(text, accepts, take))
 
@@ -279,7 +277,7 @@ class WindowContext(QObject):
         return (self.stage.tabs[page][tab] if tab else self.stage.tab_of(page)).content()
 
     def home_of(self, link: Link) -> tuple[str, str]:
-        """Return the keys of the page and the tab that show a link's target. The tab key is empty if no specific tab is needed."""
+        """Return the (page key, tab key) at which a link's target is displayed. The tab key is empty if no specific tab is needed."""
         if link.kind is LinkKind.PLACE:
             return link.name, ""
         return self._tab_of[LinkKind.TOPIC if link.kind in TOPIC_KINDS else link.kind]
@@ -324,7 +322,7 @@ class WindowContext(QObject):
         self._show_restrictions()
 
     def why_hidden(self) -> str:
-        """Return the placeholder message for views that are hidden during a troubleshooting exercise. Returns an empty string if diagnoses
+        """Return the placeholder text for diagnostic views, which are hidden during a mystery lesson. Returns an empty string if the views
         are not hidden.
         """
         return (

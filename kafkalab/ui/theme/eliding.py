@@ -27,7 +27,7 @@ def fit_sentence(text: str, metrics: QFontMetrics | QFontMetricsF, width: float)
 
 
 def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Elide the middle of a topic, partition, client or group name, because such names often differ only at the end.
+    """Shorten a topic, partition, client or group name by eliding the middle. The end is kept, because such names often differ only there.
 
     The partition number is always preserved.
     """
@@ -47,7 +47,9 @@ def shared_length(name: str, other: str) -> int:
 
 
 def fit_among(name: str, others: Iterable[str], metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Elide a name that is displayed alongside the names in ``others``, keeping the words that distinguish it from them."""
+    """Shorten a name to fit the available space. Keep the words that distinguish it from ``others``, the names that are displayed next to
+    it.
+    """
     shown = visible(name)
     if metrics.horizontalAdvance(shown) <= width:
         return shown
@@ -65,8 +67,8 @@ def fit_among(name: str, others: Iterable[str], metrics: QFontMetrics | QFontMet
 
 
 def _by_importance(name: str, differences: set[int]) -> list[int]:
-    """Rank a name's character positions by how important they are to keep when the name is shortened. Words that distinguish the name from
-    other names come first. The remaining characters follow, starting from the end.
+    """Rank the character positions in a name, to decide which characters to keep when the name is shortened. Words that distinguish the
+    name from other names rank highest. The remaining characters are ranked from last to first.
     """
     distances = dict.fromkeys(differences, 0)
     for word in _WORD.finditer(name):
@@ -77,8 +79,8 @@ def _by_importance(name: str, differences: set[int]) -> list[int]:
 
 
 def fit_annotated_name(text: str, remark: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Fit a name and its trailing annotation into the given width. The annotation is dropped before the name is shortened, because eliding
-    them as one string could produce what looks like a different name.
+    """Fit a name and its trailing annotation into the given width. Drop the annotation first, and shorten the name only if it still does
+    not fit. Eliding the combined string could make it look like a different name.
     """
     whole = visible(text)
     return whole if metrics.horizontalAdvance(whole) <= width else fit_name(text.removesuffix(remark), metrics, width)

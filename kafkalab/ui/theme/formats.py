@@ -128,7 +128,7 @@ def format_clock(at_ms: float) -> str:
     """Local time with milliseconds: ``12:00:05.640``."""
     global _clock_second, _clock_text
     second, millis = divmod(int(at_ms), 1000)
-    # Cache the result, because the conversion is slow and adjacent rows usually fall within the same second.
+    # Cache the result. The conversion is slow, and the timestamps in adjacent rows usually fall within the same second.
     if second != _clock_second:
         _clock_second, _clock_text = second, time.strftime("%H:%M:%S", time.localtime(second))
     return f"{_clock_text}.{millis:03d}"

@@ -12,8 +12,8 @@ from bisect import bisect_left
 from typing import Final
 
 LINES_MAX: Final = 40
-"""The maximum number of displayed lines. Additional line breaks are shown as escape sequences, so that a name cannot make a dialog taller
-than the screen.
+"""The maximum number of lines to display. Any remaining line breaks are shown as escape sequences. Otherwise, a name with many line breaks
+could make a dialog taller than the screen.
 """
 _LEFT_TO_RIGHT_MARK: Final = "\u200e"
 _CONTROLS: Final = r"\x00-\x1f\x7f-\x9f\u061c\u200f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufeff\ufff9-\ufffc"

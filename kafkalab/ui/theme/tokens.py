@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-# Red, pink, orange and yellow are excluded, because the UI uses those hues to indicate states. A topic's color is always accompanied by its
-# name.
+# Red, pink, orange and yellow are excluded, because the UI uses those hues to indicate states. A topic is never identified by color alone,
+# since its name is always shown too.
 TOPIC_COLOURS: Final = ("#0072B2", "#009E73", "#8DB255", "#56B4E9", "#7A5CC7", "#7FD1C7", "#5F7488")
 BROKER_COLOURS: Final = ("#56B4E9", "#B9A3F0", "#4CC3A5", "#D993BA", "#A9B8C6")
 DARK_INK: Final = "#101318"

@@ -30,17 +30,17 @@ class Action:
     run: Callable[[], object]
     _: KW_ONLY
     menu: str = ""
-    """Where the action is listed. This is either a menu in the menu bar, or one of the context menu sections Records, Topic, Group and
-    Clients.
+    """The menu that lists the action. This is either a menu in the menu bar, or a context menu section (Records, Topic, Group or
+    Clients).
     """
     bar: str = ""
-    """The menu in the menu bar that also lists this action. Used when ``menu`` refers to a context menu section."""
+    """The menu bar menu in which this action also appears. Set this if ``menu`` names a section of a context menu."""
     order: int = ORDER_OF_OTHERS
-    """The position in the menu, from 10 to 99. A separator is inserted where the tens digit changes."""
+    """The position in the menu, from 10 to 99. Actions are grouped by tens (10–19, 20–29 and so on), with a separator between groups."""
     submenu: str = ""
     """The title of the menu bar submenu that contains the action. A submenu appears at the position of its first action."""
     on: Collection[str] = ()
-    """The entity kinds and pages that the action applies to. It appears in their context menus and ⋯ menus."""
+    """The entity kinds and pages that the action applies to. The action appears in the context menu and the ⋯ menu for each of them."""
     shortcut: str | QKeySequence.StandardKey | None = None
     tip: str | Callable[[], str] = ""
     why_not: Callable[[], str] = str

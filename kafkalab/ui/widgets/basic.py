@@ -69,7 +69,9 @@ class _TermLabel(QLabel):
 
 
 class Label(_TermLabel):
-    """Displays arbitrary text literally, keeping line breaks if word wrap is on. :meth:`text` and copying return the original text."""
+    """A label that displays text without interpreting markup. Line breaks are kept if word wrap is on. Calling :meth:`text` or copying from
+    the label gives the original text.
+    """
 
     def __init__(self, text: str = "", *, wrap: bool = False) -> None:
         super().__init__()
@@ -152,7 +154,7 @@ class Completer(QCompleter):
 
 
 class _ClickForwarder(QObject):
-    """Forwards a mouse press outside a popup to the window under the pointer."""
+    """When the user presses a mouse button outside a popup, forwards the event to the window under the pointer."""
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() != QEvent.Type.MouseButtonPress or not isinstance(event, QMouseEvent) or not isinstance(watched, QWidget):
@@ -242,7 +244,7 @@ class ElidedLabel(_TermLabel):
 
     def changeEvent(self, event: QEvent) -> None:
         super().changeEvent(event)
-        # A role change may change the font, which affects how much of the text fits.
+        # Changing the label's style role may change its font, which affects how much of the text fits.
         if event.type() in (QEvent.Type.FontChange, QEvent.Type.StyleChange):
             self._fit()
 
@@ -443,7 +445,9 @@ class Banner(QFrame):
         self.hide()
 
     def say(self, text: str, *, error: bool, details: str = "", action: QAction | None = None) -> None:
-        """Show a message. It can include ``details`` to copy to the clipboard, as well as an action that fixes the problem."""
+        """Show a message. Optionally, pass ``details`` that the user can copy to the clipboard, and an ``action`` that fixes the
+        problem.
+        """
         set_role(self, "banner-error" if error else "banner")
         if self._button is not None:
             self._row.removeWidget(self._button)

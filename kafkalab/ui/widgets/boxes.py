@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLayout, QScrollA
 
 Box = TypeVar("Box", bound=QBoxLayout)
 Part = QWidget | QLayout | tuple[QWidget | QLayout, int] | None
-"""A layout item: a widget or layout, optionally paired with a stretch factor, or :data:`STRETCH`."""
+"""A layout item. It is either :data:`STRETCH`, or a widget or layout with an optional stretch factor."""
 Margins = int | tuple[int, int, int, int] | None
 """One margin for all sides, or a (left, top, right, bottom) tuple. None uses the style's default margins."""
 

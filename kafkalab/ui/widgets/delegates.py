@@ -118,7 +118,7 @@ class RowDelegate(TextDelegate):
         painter.restore()
 
     def _paint_selection(self, painter: QPainter, area: QRect, index: _Index, view: QAbstractItemView) -> None:
-        # Each cell draws its own slice of the row-wide highlight, so this also works when columns are reordered.
+        # Each cell draws its own slice of the row's highlight, so the highlight stays correct when columns are reordered.
         band = QRectF(EDGE, area.top(), view.viewport().width() - 2 * EDGE, area.height())
         is_last = not view.indexAt(area.topRight() + QPoint(1, area.height() // 2)).isValid()
         painter.setClipRect(area.adjusted(0, 0, view.width() if is_last else 0, 0))

@@ -30,8 +30,8 @@ class FileField(QWidget):
 
     def _browse(self) -> None:
         ask = QFileDialog.getSaveFileName if self._for_saving else QFileDialog.getOpenFileName
-        # Disable the file dialog's overwrite prompt. The dialog that contains this field shows its own warning, which also covers paths
-        # that the user types directly.
+        # Disable the file picker's overwrite prompt. The parent dialog shows its own overwrite warning, which also appears when the user
+        # types a path directly.
         name, _ = ask(self, self.edit.accessibleName(), self.edit.text(), self._filters, options=QFileDialog.Option.DontConfirmOverwrite)
         if name:
             self.edit.setText(str(Path(name)))

@@ -41,7 +41,7 @@ class FilterField(QLineEdit):
 
 
 def type_into(field: QLineEdit, text: str) -> None:
-    """Send text to the filter field when the user types while the table or tree has focus."""
+    """Redirect typed text to the filter field while the table or tree has focus."""
     field.show()
     field.setFocus(Qt.FocusReason.OtherFocusReason)
     field.end(False)

@@ -1,5 +1,5 @@
-"""The base class for form dialogs. It provides fields, a note, a status line for errors and progress, and buttons, and can run work in the
-background.
+"""The base class for form dialogs. A form has fields, buttons, a note, and a status line that shows errors and progress. It can run work in
+the background.
 """
 
 from __future__ import annotations
@@ -98,8 +98,8 @@ class FormDialog(QDialog):
     succeeded = Signal(object)
     """Emits the result after the dialog has closed."""
     keeps_page_visible = False
-    """If True, the dialog opens at a small size at the bottom of the window during a lesson. The user can then watch the page while using
-    the dialog.
+    """If True and a lesson is running, the dialog is kept small and placed at the bottom of the window. The user can then watch the page
+    while using the dialog.
     """
 
     def __init__(
@@ -213,7 +213,7 @@ class FormDialog(QDialog):
                 self.setGeometry(area.x(), area.y() + max(0, area.height() - height), self.minimumWidth(), height)
 
     def prefill(self, command: Call) -> None:
-        """Prefill the fields with the arguments from a lesson step's command, if this is the dialog for that command."""
+        """Prefill the fields with the arguments of the command in a lesson step. Does nothing if this dialog is for a different command."""
 
     # --- checking and submitting ---------------------------------------------------------------------
 
@@ -282,8 +282,8 @@ class FormDialog(QDialog):
 
         In a modal dialog, *Cancel* stops the work. Other dialogs have a *Stop* button, and their work continues while they are hidden.
         """
-        # Store the outcome here, because a cancelled job does not deliver its result. If the work finished just before the cancellation, it
-        # must not be reported as stopped.
+        # Store the outcome here, because a cancelled job does not deliver its result. The work may have finished just before the
+        # cancellation, and in that case the dialog must not report it as stopped.
         outcome: list[Exception | None] = []
         focused, closing_text = self.focusWidget(), self.close_button.text()
 

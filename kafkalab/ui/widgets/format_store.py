@@ -19,7 +19,7 @@ class Settings(Protocol):
 class FormatStore(QObject):
     """Stores topic formats and the schema registry settings. A ``part`` argument is "key" or "value".
 
-    The registry password is kept only in memory, because the other values are saved in a plain-text file.
+    The registry password is kept only in memory. It is not saved with the other values, because they are stored in a plain-text file.
     """
 
     changed = Signal()
@@ -36,8 +36,8 @@ class FormatStore(QObject):
 
     @property
     def registry(self) -> RegistryAddress | None:
-        """The schema registry used to decode records. The cluster's built-in registry is used, unless the user entered another address
-        after it was started.
+        """The schema registry used to decode records. This is normally the cluster's built-in registry. An address entered by the user
+        takes precedence if it was entered after the built-in registry started.
         """
         if self.own_registry is not None and not self._prefers_entered:
             return self.own_registry

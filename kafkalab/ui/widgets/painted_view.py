@@ -266,7 +266,7 @@ class PaintedView(QWidget):
         self.update()
 
     def _act(self, action: NoticeAction) -> None:
-        """Run a link's action. It is forwarded to the main window unless a subclass handles it."""
+        """Run a link's action. By default, the action is forwarded to the main window. Subclasses can handle it themselves."""
         self.action_requested.emit(action)
 
     def _choose(self, region: HitRegion) -> None:

@@ -25,8 +25,8 @@ from kafkalab.ui.widgets.term_places import TermPlaces, show_term
 
 FILTER_WIDTH: Final = 200
 SPARE_WIDTH_MAX: Final = 240
-"""The maximum amount of unused table width, in pixels, that is added to the name column. Any more would only push the names away from their
-values.
+"""The maximum number of extra pixels that the name column gets when the table has room to spare. A wider column would put the names too far
+from their values.
 """
 NAMES_WIDTH_GUARANTEED: Final = 260
 """A name column can always grow to this width in pixels, even if that pushes the last columns out of view. It grows further only if there
@@ -44,7 +44,7 @@ class SortHeader(QHeaderView):
 
     def __init__(self) -> None:
         super().__init__(Qt.Orientation.Horizontal)
-        # Enable clicks explicitly, because sections are clickable by default only in the header that QTableView creates itself.
+        # Make the header sections clickable. QTableView does this automatically for its default header, but not for a custom header.
         self.setSectionsClickable(True)
         self.terms = TermPlaces(self.viewport(), self._remark_at)
 
@@ -86,8 +86,8 @@ class SortHeader(QHeaderView):
 class RowTable(QTableView):
     """A single-selection table with uniform row heights and no grid lines. The ``role`` property determines its style.
 
-    Columns can be moved and hidden, and rows can be copied and exported. If the model is a :class:`SortedTable`, typing starts filtering,
-    and rows are not re-sorted while the pointer is over them.
+    Columns can be moved and hidden, and rows can be copied and exported. If the model is a :class:`SortedTable`, the user can type to
+    filter the rows, and sorting pauses while the mouse is over them.
     """
 
     menu_opening = Signal(QMenu, QModelIndex)
@@ -327,8 +327,8 @@ class RowTable(QTableView):
         self.open_menu(self.visualRect(self.currentIndex()).center() if by_key else event.pos())
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        # Bypass Qt's item view handler, which makes the first row current. Otherwise, merely tabbing through the table would change the
-        # app's selection.
+        # Skip Qt's default handler for item views, which would make the first row current. Merely tabbing through the table would then
+        # change the app's selection.
         QWidget.focusInEvent(self, event)
         self._show_focus_ring(event.reason() in (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason))
 

@@ -50,7 +50,8 @@ def write_failure(path: Path, error: Exception) -> str:
 
 
 def with_progress(parent: QWidget, rows: Sequence[int]) -> Iterator[int]:
-    """Yield row numbers while keeping the UI responsive. Item models can only be read in the Qt thread.
+    """Yield row numbers while keeping the UI responsive. The rows cannot be read in the background, because item models may only be
+    accessed from the Qt thread.
 
     :raises ExportCancelled: when the user cancels.
     """

@@ -96,8 +96,8 @@ class SchemaFileDialog(_SchemaDialog):
 
 
 class RegistryDialog(_SchemaDialog):
-    """A dialog for selecting a schema from a registry. The dialog connects only on request, because a partially typed address could point
-    to the wrong host.
+    """A dialog for selecting a schema from a registry. It connects only when the user asks it to, because a partially typed address could
+    point to the wrong host.
     """
 
     def __init__(self, parent: QWidget, store: FormatStore, choice: FormatChoice, usual_subject: str, needs_subject: bool) -> None:

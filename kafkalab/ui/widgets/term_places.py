@@ -31,7 +31,7 @@ class TermRequest(NamedTuple):
 
 
 class TermGuide(QObject):
-    """A child of the main window that routes requests from widgets and dialogs to the glossary feature."""
+    """Forwards glossary lookups from widgets and dialogs to the glossary feature. This object is a child of the main window."""
 
     asked = Signal(object)  # emits a TermRequest
 
@@ -121,7 +121,7 @@ class TermPlaces(QObject):
 
 
 _FIRST_USES: Final[WeakValueDictionary[tuple[int, str], TermPlaces]] = WeakValueDictionary()
-"""Tracks which widget underlines a term, keyed by the pane's identity and the term id."""
+"""Maps (pane identity, term id) to the widget that underlines the term in that pane."""
 
 
 def _pane_of(widget: QWidget) -> QWidget:
@@ -138,7 +138,7 @@ def _tip_of(widget: QWidget | None) -> str:
 
 @cache
 def _alignment_fraction(align: Qt.AlignmentFlag) -> float:
-    """Return the fraction of a box's unused width that an alignment leaves to the left of the text."""
+    """Return how much of the spare width goes to the left of the text: 0 if it is left-aligned, 0.5 if centered and 1 if right-aligned."""
     return 1.0 if align & Qt.AlignmentFlag.AlignRight else 0.5 if align & Qt.AlignmentFlag.AlignHCenter else 0.0
 
 

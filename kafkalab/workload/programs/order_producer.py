@@ -17,8 +17,9 @@ CUSTOMER_NAMES: Final = ("bob", "joe", "ann", "tom", "sam", "kim", "amy", "ben",
 PRODUCTS: Final = ("coffee", "tea", "bagel", "juice", "muffin")
 FLUSH_TIMEOUT_S: Final = 2.0
 TOPIC_CHECK_S: Final = 0.01
-"""How often the producer checks that its topic has not been deleted or recreated. librdkafka addresses topics by name, so a retry could
-write to a recreated topic. The interval is well below librdkafka's 100 ms retry backoff, so that the check runs first.
+"""How often the producer checks that its topic has not been deleted or recreated. librdkafka identifies topics by name, so a retry could
+write to a new topic with the same name. The interval is well below librdkafka's 100 ms retry backoff, so that the check runs before any
+retry.
 """
 
 
@@ -63,12 +64,13 @@ class OrderProducer(RunningProducer):
 
     def _delivered(self, number: int, error: KafkaError | None, message: Message) -> None:
         super()._delivered(number, error, message)
-        # Check the topic here as well. Under load, one poll can spend seconds in delivery callbacks while librdkafka keeps sending.
+        # Check the topic in this callback too, not just between polls. Under load, a single poll can spend seconds in delivery callbacks,
+        # and librdkafka keeps sending during that time.
         if time.monotonic() >= self._next_check_s:
             self._check_topic()
 
     def _check_topic(self) -> bool:
-        """Whether the producer may still write. If not, its buffer is dropped immediately."""
+        """Return whether the producer may still write to the topic. If not, discard its buffered records immediately."""
         if self._producer is not None and not self._may_write():
             self._producer.purge()
             self._producer = None

@@ -22,8 +22,8 @@ class ProgramPreset:
     programs: tuple[ProgramSpec, ...]
 
     def avoiding(self, topics: Collection[str], groups: Collection[str], listed: Collection[ProgramSpec]) -> list[ProgramSpec]:
-        """Return the preset's client specs with an unused topic name and group id. If any of the preset's clients are already in
-        ``listed``, their topic and group are reused.
+        """Return the preset's client specs, choosing a topic name and group id that are not in use. If ``listed`` already contains clients
+        from this preset, reuse their topic and group instead.
         """
         earlier = [
             spec
@@ -69,8 +69,9 @@ _SAMPLE_READING: Final = {
     "group.id": "demo-billing",
     "auto.commit.interval.ms": "1000",
     "heartbeat.interval.ms": "2500",
-    # The consumer's session timeout must exceed the broker session timeout plus one heartbeat interval. A killed broker stays in the ISR
-    # until its session expires. Offset commits are blocked during that time, and the consumer's heartbeats are queued behind them.
+    # A killed broker stays in the ISR until its session expires. During that time, offset commits are blocked, and the consumer's
+    # heartbeats queue up behind them. The consumer's session timeout must therefore exceed the broker session timeout plus one heartbeat
+    # interval.
     "session.timeout.ms": "20000",
     "max.poll.records": "1000",
 }
@@ -78,7 +79,7 @@ SAMPLE_PRODUCER: Final = ProgramSpec("demo-producer", "producer", "demo-orders",
 SAMPLE_CONSUMERS: Final = tuple(
     ProgramSpec(f"demo-consumer-{number}", "consumer", "demo-orders", _SAMPLE_READING) for number in (1, 2, 3, 4)
 )
-"""The consumers in the first demo group. There is one more consumer than there are partitions, so one of them is idle."""
+"""The consumers in the first demo group. The group has one more consumer than it has partitions, so one consumer is idle."""
 SAMPLE_ANALYTICS: Final = ProgramSpec(
     "demo-reader", "consumer", "demo-orders", {**_SAMPLE_READING, "group.id": "demo-analytics", "auto.commit.interval.ms": "3000"}
 )

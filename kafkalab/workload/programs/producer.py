@@ -20,8 +20,8 @@ from kafkalab.workload.programs.spec import ProgramSpec
 FLUSH_TIMEOUT_S: Final = 10.0
 TICK_MIN_S: Final = 0.002
 BUFFERED_RECORDS_MAX: Final = 1_000_000
-"""The maximum number of buffered records. A limit is needed because each record keeps a Python callback in memory. With the default buffer
-size, the buffer fills up before this limit is reached.
+"""The maximum number of buffered records. A limit is needed because each record keeps a Python callback in memory. With default settings,
+the buffer reaches its size limit in bytes first.
 """
 
 
@@ -113,7 +113,8 @@ class RunningProducer(RunningProgram):
         end = self._spec.text("transaction_end")
         if end == "never":
             return
-        # Flush first. Otherwise, an abort would discard the buffered records, and the log would have no aborted records to show.
+        # Flush first, so that aborted records appear in the log. Otherwise, an abort would discard the buffered records before they were
+        # sent.
         producer.flush()
         if end == "commit":
             producer.commit_transaction()
@@ -156,8 +157,8 @@ class RunningProducer(RunningProgram):
         )
 
     def _partition(self, statistics: Statistics) -> PartitionReport:
-        # Do not report the partition's queue length. librdkafka stops counting records once they are passed to a broker thread, so it would
-        # show 0.
+        # Do not report the partition's queue length, because it would show 0. librdkafka stops counting a record as queued once it is
+        # passed to a broker thread.
         return PartitionReport(statistics["partition"], statistics["leader"], self._done[statistics["partition"]])
 
 

@@ -18,7 +18,9 @@ class RecentRecord(NamedTuple):
 
 
 class PartitionReport(NamedTuple):
-    """Statistics for one partition that a producer writes to or a consumer is assigned."""
+    """A client's statistics for one partition. The client is either a producer that writes to the partition or a consumer that reads from
+    it.
+    """
 
     partition: int
     leader: int  # the leader's broker id according to the client's metadata; -1 if there is no leader

@@ -19,7 +19,8 @@ TOO_MANY: Final = translatable("There can be at most {count} built-in clients. R
 
 
 class ProgramRoster:
-    """A thread-safe list of built-in clients. Only :meth:`close` blocks. Starting a client is deferred until a later :meth:`advance` call.
+    """A thread-safe list of built-in clients. No method blocks except :meth:`close`. A request to start a client takes effect in a later
+    :meth:`advance` call.
 
     :param on_command: called after each command, in the calling thread.
     :param on_text_command: called when a text command acts on a client, with that client as its argument.
@@ -118,7 +119,7 @@ class ProgramRoster:
             return is_new
 
     def settle_topic(self, topic: str, *, exists: bool) -> None:
-        """Allow the clients that are waiting for a topic to start. If the topic does not exist, cancel their startup instead."""
+        """Stop waiting for a topic. If it exists, the clients that need it can now start. If it does not, their startup is canceled."""
         with self._lock:
             self._awaited_topics.discard(topic)
             self._due = [program for program in self._due if exists or topic not in program.spec.topics.values()]

@@ -60,8 +60,8 @@ class RunningProgram(ABC):
         self._done: Counter[int] = Counter()  # record counts, keyed by partition
         self._failed = 0
         self._recent: list[RecentRecord] = []
-        """The most recent records, kept in a heap ordered by sequence number. Deliveries are reported one batch at a time, so keeping the
-        most recently delivered records instead could show only one partition.
+        """The most recent records, kept in a heap ordered by sequence number. Delivery order is not used, because deliveries are reported
+        one batch at a time. The last records delivered could therefore all belong to the same partition.
         """
         self._error = ""
         self._error_at_ms = 0.0

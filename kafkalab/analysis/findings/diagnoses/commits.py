@@ -66,7 +66,7 @@ class NeverCommits(ClientDiagnosis):
                 self.resolve(client, group)
         elif not row.is_idle:
             for member in self.cluster.members.of_client(seen.client, seen.at_ms - EVENT_EARLY_MS):
-                # Assume that Kafka Streams applications commit, because the library does so automatically every 30 s.
+                # Assume that a Kafka Streams application commits its offsets, because Kafka Streams commits automatically every 30 s.
                 commits = member.group in self._committing or self.cluster.is_streams_application(member.group)
                 if not commits and (seen.client, member.group) not in self._sent:
                     for part in seen.partitions:
@@ -102,10 +102,10 @@ class _CommitRun:
 
 
 class CommitsEachRecord(ClientDiagnosis):
-    """Detects a consumer that commits after every record, many times in a short period.
+    """Detects a consumer that commits at a high rate because it commits after every record.
 
-    A commit counts only if more records from the same fetch remain uncommitted. This excludes consumers of low-traffic topics, where each
-    poll returns just one record.
+    A commit is counted only if it leaves other records from the same fetch uncommitted. This avoids false positives on low-traffic topics,
+    where each poll returns just one record.
     """
 
     kind = "commits-each-record"
@@ -120,8 +120,8 @@ class CommitsEachRecord(ClientDiagnosis):
     COMMITS_MIN: Final = 20
     KAFKA_GO_COMMITS_MIN: Final = 500
     KAFKA_GO_WAITING_SHARE_MIN: Final = 0.25
-    """The minimum fraction of its time that a kafka-go consumer must spend waiting for commits. kafka-go commits after each record by
-    default, so a hint is shown only if this slows down the processing of a large backlog.
+    """A hint is shown for a kafka-go consumer only if it spends at least this fraction of its time waiting for commits. kafka-go commits
+    after each record by default, which is a problem only if it slows down the processing of a large backlog.
     """
     FETCHES_KEPT_MAX: Final = 64
     SPACING_MS_MAX: Final = 500
@@ -130,7 +130,8 @@ class CommitsEachRecord(ClientDiagnosis):
         super().__init__(cluster)
         self._offsets: Recent[tuple[ConnectionId, str, int], int] = Recent()
         self._runs: Recent[ConnectionId, _CommitRun] = Recent()
-        # Offset ranges inside recent fetches. A commit in one of these ranges covers only some of the fetched records.
+        # The offsets that fall partway through each recent fetch response. Committing one of these offsets commits only some of the fetched
+        # records.
         self._mid_fetch: Recent[tuple[Client, str, int], deque[range]] = Recent()
 
     def on_request(self, seen: Seen) -> None:
@@ -201,9 +202,9 @@ class CommitsBackwards(ClientDiagnosis):
     apis = (ApiKey.OFFSET_COMMIT,)
     events = (GroupStateChanged, TopicDeleted)
     CALM_MS_MIN: Final = 60_000
-    """How long the cluster must be free of faults before a backward commit causes a warning.
+    """A commit that moves an offset backward triggers a warning only if the cluster has had no faults for this long.
 
-    After a failover, librdkafka and kafka-go may resend an old commit after a newer commit.
+    The delay avoids false warnings after a failover, when librdkafka and kafka-go may resend an old commit after a newer one.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -233,8 +234,9 @@ class CommitsBackwards(ClientDiagnosis):
                 )
 
     def on_event(self, event: Event) -> None:
-        # Once a group is empty, stop comparing against its earlier commits. Its offsets can now be changed by tools or by KafkaLab itself,
-        # whose requests are not captured. Use the event's timestamp as the cutoff, because older requests may be processed after the event.
+        # Once a group is empty, stop comparing new commits with its earlier commits. Tools or KafkaLab itself can now change the group's
+        # offsets, and KafkaLab's own requests are not captured. Use the event's timestamp as the cutoff, because older requests may be
+        # processed after the event.
         if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
             self._ignore_until_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
@@ -242,7 +244,9 @@ class CommitsBackwards(ClientDiagnosis):
 
 
 class _Source(NamedTuple):
-    """The sender of a request. Consumers in the same process with the same client id can be distinguished only by their connections."""
+    """Identifies the sender of a request. The connection is the only way to distinguish consumers that run in the same process and share a
+    client id.
+    """
 
     client: Client
     instance: str
@@ -250,7 +254,9 @@ class _Source(NamedTuple):
 
 
 class AssignedTwice(ClientDiagnosis):
-    """Detects two consumers that fetch the same records and commit them for the same group without joining that group."""
+    """Detects two consumers that share a group id but never join the group, so that both fetch the same records and commit offsets for
+    them.
+    """
 
     kind = "assigned-twice"
     title = translatable("Partition assigned twice")
@@ -292,8 +298,9 @@ class AssignedTwice(ClientDiagnosis):
             self._commits[key] = (source, commit)
             if other == source or other.connection not in self.cluster.connections:
                 continue
-            # Check whether both consumers fetched the record just before the lower of their committed offsets. This avoids reporting a
-            # consumer that simply resumes from the committed offset, even if the previous consumer had fetched beyond it.
+            # Take the lower of the two committed offsets, and check whether both consumers fetched the record just before it. A consumer
+            # that simply resumes from the committed offset never fetches that record. It is therefore not reported, even if the previous
+            # consumer had fetched past the commit.
             end = min(before.offset, commit.offset)
             readers, other_readers = self._readers(source, part, end), self._readers(other, part, end)
             if readers and other_readers and len(readers | other_readers) > 1:
@@ -304,7 +311,7 @@ class AssignedTwice(ClientDiagnosis):
                 self.report(seen.client, text, subject=group, group=group, topic=part.topic, proof=[before.request, seen.id])
 
     def _readers(self, committer: _Source, part: PartitionFacts, end: int) -> set[ConnectionId]:
-        """Return the committing client's open connections that fetched the record immediately before offset ``end``."""
+        """Return the open connections on which the committing client fetched the record at offset ``end - 1``."""
         readers = self._fetched.get((part.topic, part.partition), Recent())
         return {
             reader.connection

@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, Par
 from kafkalab.engine.telemetry.ring import ClosingCause
 
 AFTERMATH_MS: Final = 10_000
-"""The grace period after a fault, during which even healthy clients reconnect and request metadata very frequently."""
+"""The grace period after a fault. During this period, even healthy clients reconnect and request metadata very frequently."""
 
 
 def _connection_state(cluster: ClusterMirror, connection: ConnectionId) -> ConnectionLevel | None:
@@ -44,7 +44,9 @@ class MetadataStorm(ClientDiagnosis):
     WINDOW_MS: Final = 10_000
     HINT_FROM: Final = 100
     WARNING_FROM: Final = 500
-    """The number of Metadata requests at which the finding becomes a warning. A test that polls every 50 ms stays below this threshold."""
+    """The number of Metadata requests at which the finding becomes a warning. It is high enough that a test polling every 50 ms does not
+    trigger the warning.
+    """
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
@@ -82,8 +84,8 @@ class ReconnectStorm(ClientDiagnosis):
     WINDOW_MS: Final = 10_000
     CONNECTIONS_MIN: Final = 50
     BOOTSTRAP_CONNECTIONS_MAX: Final = 3
-    """A long-lived client may close its bootstrap connections at startup. Allow this many closed connections for each connection that stays
-    open.
+    """The number of closed connections to tolerate for each connection that is still open. Even a long-lived client may close its bootstrap
+    connections at startup.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -175,7 +177,7 @@ class _OpenConnection:
 class LeakedConnections(ClientDiagnosis):
     """Detects a client that has many connections to one broker, nearly all of them unused.
 
-    Healthy consumers also leave their bootstrap connections idle, but they use their other connections.
+    Idle connections alone do not indicate a leak. A healthy consumer leaves its bootstrap connections idle, but uses its other connections.
     """
 
     kind = "leaked-connections"
@@ -245,7 +247,7 @@ class _RejectedRequests:
 
 
 class FormerLeader(ClientDiagnosis):
-    """Detects a client that keeps sending requests for a partition to a broker that is not the partition's leader."""
+    """Detects a client that keeps sending a partition's requests to a broker other than the partition leader."""
 
     kind = "former-leader"
     title = translatable("Requests sent to a former leader")
@@ -289,7 +291,9 @@ class RemovedVersion(ClientDiagnosis):
     advice = translatable("Upgrade the client library. Kafka 4 only supports clients that use the Kafka 2.1 protocol or later.")
     apis = (CLOSED,)
     _REFUSAL: Final = re.compile(r"(\w+) version (\d+) is not supported")
-    """Matches the router's error message. A request with a removed version cannot be decoded, so it does not appear in the capture."""
+    """Matches the router's error message for an unsupported API version. The check relies on this message because such a request cannot be
+    decoded and is not captured.
+    """
     _LOWEST: Final = {spec.name: spec.min_version for spec in API_SPECS.values()}
 
     def on_request(self, seen: Seen) -> None:
@@ -319,7 +323,9 @@ class ThrottledClient(ClientDiagnosis):
         ApiKey.FETCH: "consumer_byte_rate",
         **dict.fromkeys((ApiKey.CREATE_TOPICS, ApiKey.CREATE_PARTITIONS, ApiKey.DELETE_TOPICS), "controller_mutation_rate"),
     }
-    """The quota type that each API is assumed to be throttled by, until telemetry reports the actual type for the connection."""
+    """The default quota type for each API. Throttling is attributed to this quota until telemetry reports which quota actually throttled
+    the connection.
+    """
     apis = tuple(_QUOTAS)
     WINDOW_MS: Final = 60_000
     WARNING_FROM_MS: Final = 1_000

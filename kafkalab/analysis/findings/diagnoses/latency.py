@@ -64,7 +64,9 @@ class _Sender:
     """The time at which the producer last finished waiting for a broker."""
     late_batches: int = 0
     pauses_ms: deque[float] = field(default_factory=lambda: deque(maxlen=5))
-    """How long the producer was idle before each Produce request. Covers only the latest run of single-record requests."""
+    """How long the producer was idle before each of its recent Produce requests. Only consecutive requests with a single record each are
+    included.
+    """
 
 
 class SlowSend(ClientDiagnosis):
@@ -80,7 +82,7 @@ class SlowSend(ClientDiagnosis):
     BATCHES_MIN: Final = 3
     SINGLE_DELAY_MS_MIN: Final = 5_000
     KAFKA_GO_PAUSE_MS: Final = (1_000, 1_009)
-    """Pauses in this range between Produce requests suggest that the producer uses kafka-go's default BatchTimeout.
+    """If the time between Produce requests falls in this range, the producer is probably using kafka-go's default BatchTimeout.
 
     kafka-go sets record timestamps at send time, so the timestamps do not reveal how long the records waited.
     """
@@ -101,7 +103,8 @@ class SlowSend(ClientDiagnosis):
     def _check_timestamps(self, seen: Seen, sender: _Sender) -> None:
         instance = self.cluster.applications.client_of(seen).instance
         created_ms = min((part.batches[0].header.base_timestamp for part in seen.partitions if part.batches), default=0)
-        # Ignore record timestamps that are event times or were copied from consumed records, because they do not indicate a send delay.
+        # Skip the check if the timestamps may be event times, or may have been copied from consumed records. Such timestamps cannot be used
+        # to measure the send delay.
         if created_ms < instance.started_ms - DELAY_MS_MIN or "fetched" in instance.milestones:
             return
         delay_ms = seen.at_ms - max(created_ms, sender.free_ms)

@@ -38,7 +38,7 @@ def _removed_members(cluster: ClusterMirror, event: Event) -> list[tuple[MemberS
 def _stopped_polling(cluster: ClusterMirror, member: SeenMember) -> bool:
     """Whether an unresponsive member probably exceeded its poll interval.
 
-    A static member that exceeds the interval stops sending heartbeats instead of leaving the group.
+    When a static member exceeds the poll interval, it does not leave the group. It only stops sending heartbeats.
     """
     return (
         member.instance_id is not None
@@ -70,8 +70,8 @@ class _Leave(NamedTuple):
 class MaxPollInterval(_Removal):
     """Detects a consumer that exceeded its maximum poll interval.
 
-    The Java client reports the poll timeout as its reason for leaving the group. Other clients are assumed to have exceeded the interval if
-    they leave the group but stay connected.
+    The Java client gives the poll timeout as its reason for leaving the group. For other clients, a poll timeout is assumed if the client
+    leaves the group but stays connected.
     """
 
     kind = "max-poll-interval"
@@ -134,7 +134,9 @@ class MaxPollInterval(_Removal):
         self._infer_from_open_connections(self.cluster.now_ms - self.CLOSES_WITHIN_MS)
 
     def _infer_from_open_connections(self, left_before_ms: float, only: ConnectionId | None = None) -> None:
-        """Report members that stayed connected long after leaving the group, which rules out a normal consumer shutdown."""
+        """Report members that stayed connected long after leaving the group. A consumer that was shutting down normally would have
+        disconnected.
+        """
         for member_id, (member, left_ms, _) in list(self._leaves.items()):
             if only in (None, member.connection) and self._sends_poll_interval(member) and left_ms <= left_before_ms:
                 self._infer(member_id)
@@ -205,8 +207,8 @@ class MissedHeartbeats(_Removal):
                 continue
             is_connected, is_calm = member.connection in self.cluster.connections, self.cluster.calm_ms > step.silent_ms
             if not is_connected and self.cluster.calm_ms < self.cluster.now_ms - member.heard_ms:
-                # Do not report a member that disconnected during a fault. After losing their coordinator, KafkaJS and kafka-go rejoin with
-                # a new member id and let the old id expire.
+                # Do not report a member that disconnected during a fault, because its session may have expired harmlessly. When KafkaJS and
+                # kafka-go lose their coordinator, they rejoin with a new member id and let the old id expire.
                 continue
             if is_connected and is_calm and member.must_rejoin:
                 self._report_no_rejoin(member)
@@ -245,8 +247,8 @@ class MissedHeartbeats(_Removal):
             )
 
     def _report_no_rejoin(self, member: SeenMember) -> None:
-        """Report a member that stopped sending requests when a rebalance started. This suggests a problem in its rebalance handling rather
-        than a timeout.
+        """Report a member that stopped sending requests just as a rebalance started. The timing suggests that the client mishandled the
+        rebalance and did not simply time out.
         """
         text = translatable(
             "{client} was removed from group {group} because it stopped sending heartbeats after the coordinator asked it to rejoin."
@@ -303,8 +305,8 @@ class RebalanceLoop(ClientDiagnosis):
         text = translatable("Group {group} has rebalanced {times} times in {span}. Most recent cause: {cause}.").format(
             group=name, times=len(settled), span=seconds(now_ms - settled[0].at_ms), cause=self._causes.get(name, event.cause)
         )
-        # Attribute the finding to the client that has used the most member ids. If the group already has an active finding, keep that
-        # finding's client.
+        # Attribute the finding to the client that has used the most member ids. If the group already has an active finding, continue to
+        # attribute it to the same client.
         members = [
             member for member in self.cluster.members.values() if member.group == name and member.heard_ms >= now_ms - self.WINDOW_MS
         ]
@@ -314,7 +316,8 @@ class RebalanceLoop(ClientDiagnosis):
             if sum(member.gone_ms <= now_ms for member in members) >= self.RETURNS_MIN // 2:
                 self.report(client, text, subject=name, group=name, proof=proof)
                 continue
-            # kafka-python 3.0 sometimes rejoins repeatedly without any application error, so report a hint instead of a warning.
+            # kafka-python 3.0 sometimes rejoins repeatedly even when the application is not at fault, so report a hint instead of a
+            # warning.
             advice = (
                 translatable("kafka-python rejoins the group if a rebalance completes between polls. Pass a longer timeout to poll().")
                 if self.cluster.library(client) == KAFKA_PYTHON
@@ -408,8 +411,8 @@ class GroupIdReused(ClientDiagnosis):
         for name, group in self.cluster.groups.items():
             if group.state != "Stable":
                 continue
-            # Consider only members with a known process id. For other members, the client id is used as the application name, so instances
-            # of one application may have different names.
+            # Consider only members with a known process id. Without a process id, the application is named after its client id, so two
+            # instances of one application could look like different applications.
             local = {state.instance: member for state, member in self.cluster.members_of(group) if state.instance.isdigit()}
             members = sorted(
                 (member for member in local.values() if member.connection in self.cluster.connections), key=lambda member: member.joined_ms

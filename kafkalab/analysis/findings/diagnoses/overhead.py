@@ -21,7 +21,7 @@ from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 
 @dataclass(slots=True)
 class _Succession:
-    """A series of connections in which each connection was opened only after the previous one had been used."""
+    """A series of connections that a client used one after another. Each connection was opened after the previous one had been used."""
 
     client: Client
     connections: deque[ConnectionId] = field(default_factory=lambda: deque(maxlen=200))
@@ -41,8 +41,8 @@ class ClientPerTask(ClientDiagnosis):
     WINDOW_MS: Final = 60_000
     CONNECTIONS_MIN: Final = 10
     OVERLAPPING_MAX: Final = 3
-    """The number of recently created clients that may still be finishing their tasks. Activity on an older connection shows that the
-    clients are long-lived.
+    """How many short-lived clients may be active at the same time. If a client is still active after this many newer clients have
+    connected, the clients are considered long-lived.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -56,7 +56,7 @@ class ClientPerTask(ClientDiagnosis):
         # clients.
         if not row.instance.isdigit() or row.error_code or not row.is_delivered or self.cluster.calm_ms < AFTERMATH_MS:
             return
-        # kafka-go opens a connection for each partition, so track each of its partitions separately.
+        # kafka-go opens a separate connection for each partition, so track kafka-go clients per partition.
         partitions = tuple(part.partition for part in seen.partitions) if self.cluster.library(seen.client) == KAFKA_GO else ()
         key = (row.application, row.instance, row.node_id, row.api_key, row.topics, partitions)
         succession = self._successions.setdefault(key, _Succession(seen.client))
@@ -92,11 +92,15 @@ class _SerialRun:
     acknowledged_ms: float = 0.0
     requests: int = 0
     blocked: int = 0
-    """The number of records that were created right after the previous record was acknowledged."""
+    """The number of records that the producer created right after the previous record was acknowledged. This timing suggests that the
+    producer was waiting for the acknowledgment.
+    """
 
 
 class WaitsForEachRecord(ClientDiagnosis):
-    """Detects a producer whose throughput is limited by waiting for each acknowledgment. A producer with a slow source is not reported."""
+    """Detects a producer that has low throughput because it waits for each acknowledgment. A producer that is only waiting for its own
+    input is not reported.
+    """
 
     kind = "waits-for-each-record"
     title = translatable("Synchronous sends")

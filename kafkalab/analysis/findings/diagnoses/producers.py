@@ -38,13 +38,14 @@ class ProducerPerRecord(ClientDiagnosis):
     WINDOW_MS: Final = 60_000
     HINT_FROM: Final = 10
     WARNING_FROM: Final = 100
-    """The number of single-use producers at which the finding becomes a warning. A test suite that creates a producer per test rarely
-    reaches this count on one topic.
+    """The finding becomes a warning once this many single-use producers have been seen. The threshold is high enough that a test suite with
+    one producer per test rarely reaches it on a single topic.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        # The only write on each connection, or None if the connection sent multiple records.
+        # For each connection that has produced exactly one record, the topic and the request id. The value is None if the connection has
+        # produced more.
         self._only: Recent[ConnectionId, tuple[str, RequestId] | None] = Recent()
         self._last_closed: Recent[tuple[Client, str], tuple[int, float]] = Recent()  # node id and monotonic close time
         self._bursts = Bursts()
@@ -77,7 +78,9 @@ class ProducerPerRecord(ClientDiagnosis):
 
 
 class TinyBatches(ClientDiagnosis):
-    """Detects many small Produce requests with about one record each. Low-rate producers have nothing to batch and are not reported."""
+    """Detects a producer that sends many small Produce requests with about one record each. Low-rate producers are not reported, because
+    they have nothing to batch.
+    """
 
     kind = "tiny-batches"
     title = translatable("Tiny batches")
@@ -115,17 +118,18 @@ class _SeenWrite(NamedTuple):
 
 @dataclass(slots=True)
 class _Unconfirmed:
-    """A client's writes to one partition that were not confirmed by a successful response."""
+    """The writes that a client sent to one partition without receiving a successful response."""
 
     write: _SeenWrite
     max_timestamp: int
     prints: Counter[int]
-    # The connection on which the response was lost. Later batches on this connection were pipelined, so they are not retries.
+    # The connection on which the response was lost. Later batches on this connection are not retries, because they were already pipelined
+    # behind this batch.
     lost_on: ConnectionId | None
 
 
 class DuplicatesByRetry(ClientDiagnosis):
-    """Detects a non-idempotent producer whose retries create duplicates, or may have created them."""
+    """Detects a non-idempotent producer whose retries have created, or may have created, duplicate records."""
 
     kind = "retries-without-idempotence"
     title = translatable("Retries without idempotence")
@@ -200,7 +204,7 @@ class DuplicatesByRetry(ClientDiagnosis):
         return Counter([hash((record.timestamp, record.key, record.value)) for record in records] or [part.batches[0].header.crc])
 
     def _report(self, client: Client, part: PartitionFacts, count: int, first: _SeenWrite, retry: _SeenWrite) -> None:
-        # A failover can interrupt the requests of any producer. Report a retry during a failover only if it definitely created duplicates.
+        # During a failover, even a healthy producer may have to retry. Report such a retry only if it definitely created duplicates.
         if not count or (first.is_excused and not (first.is_certain and retry.is_certain)):
             return
         totals = self._totals.setdefault((client, part.topic), Counter())
@@ -214,7 +218,8 @@ class DuplicatesByRetry(ClientDiagnosis):
             ),
             " ",
         )
-        # Idempotence is off by default in librdkafka and aiokafka, so report only a hint if the retries were caused by a failover.
+        # If a failover caused the retries, report a hint rather than a warning. Such duplicates are expected, because librdkafka and
+        # aiokafka disable idempotence by default.
         severity = self.graded(client, part.topic, is_warning=first.is_certain and retry.is_certain and not first.is_excused)
         self.report(client, text, subject=part.topic, topic=part.topic, proof=[first.request, retry.request], severity=severity)
 
@@ -222,8 +227,8 @@ class DuplicatesByRetry(ClientDiagnosis):
 class AcksAllOnOneReplica(ClientDiagnosis):
     """Detects acks=all writes to a replicated topic with min.insync.replicas=1.
 
-    Because 1 is the cluster default, a single finding is reported for the whole cluster. The finding stays active until the topic configs
-    change.
+    min.insync.replicas defaults to 1 for every topic, so a single finding is reported for the whole cluster. The finding stays active until
+    the topic configs change.
     """
 
     kind = "acks-all-one-replica"

@@ -19,7 +19,9 @@ from kafkalab.engine.record.compression import Codec
 
 PARTITIONS_INSPECTED_MAX: Final = 16
 _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zstandard"}
-"""The codecs for which some libraries need an additional package. Every library supports gzip."""
+"""The compression codecs that require an additional package in some client libraries. gzip is not listed, because every library supports
+it.
+"""
 _RANDOM_PART: Final = re.compile(r"(?=[0-9a-f.-]*\d)[0-9a-f.-]{8,}")
 _HANDLE_BAD_RECORDS: Final = translatable(
     "The consumer is probably failing to process that record. Catch the error, then skip the record or send it to a dead-letter topic."
@@ -96,12 +98,14 @@ class NoProgress(_ProgressDiagnosis):
     explains = ("never-commits",)
     explained_by = (*REJECTIONS, *GROUP_FAILURES, "same-offset", "open-transaction", "throttled")
     ODD_STALL_MS: Final = 10_000
-    """How long a consumer may be stalled before it is reported, if the record it stopped at differs from the surrounding records. The value
-    is twice the usual auto-commit interval.
+    """How long to wait before reporting a consumer that is stuck at an unusual record, meaning a record that differs from its neighbors.
+    The value is twice the usual auto-commit interval.
     """
     STALL_MS: Final = 30_000
     RECOVERY_MS: Final = 45_000
-    """The longest default session timeout. After a fault, a member that lost its coordinator can keep its partitions for this long."""
+    """How long a member can keep its partitions after a fault disconnects it from its coordinator. This equals the longest default session
+    timeout.
+    """
 
     def review(self) -> None:
         for reading, partitions in self.group_readings():
@@ -133,7 +137,7 @@ class NoProgress(_ProgressDiagnosis):
             is_stuck = is_at_odd_record and stalled_ms >= self.STALL_MS
         else:
             is_stuck = is_at_odd_record or stalled_ms >= self.STALL_MS
-        # If the lag is only an estimate, a lag of 1 may just be a transaction marker.
+        # Ignore a lag of 1 if the lag is only an estimate, because the remaining offset may be a transaction marker.
         if not is_stuck or (progress.lag == 1 and not reading.is_exact):
             return
         text = translatable("{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,}.").format(
@@ -199,9 +203,10 @@ class QuitsAfterBatch(_ProgressDiagnosis):
 
 
 class LagAtExit(_ProgressDiagnosis):
-    """Detects a consumer that exits with lag because it had stalled, or because its commits are off by one.
+    """Detects a consumer that still has lag when it exits. The lag must be caused by a stall or by off-by-one commits.
 
-    The stall threshold is shorter than for a running consumer, because no later commit can clear the lag.
+    This diagnosis uses a shorter stall threshold than the one for running consumers, because a consumer that has exited can no longer catch
+    up.
     """
 
     kind = "lag-at-exit"
@@ -230,8 +235,8 @@ class LagAtExit(_ProgressDiagnosis):
 
     def _examine(self, reading: Reading, committed: list[Progress]) -> None:
         stalled = [progress for progress in committed if self._stalled_ms(reading, progress) >= self.STALL_MS]
-        # Require the consumer to have stalled or left the group. A consumer that is killed while processing the latest record also leaves a
-        # lag of one, but its commits are not off by one.
+        # Report off-by-one commits only after the consumer has stalled or left the group. A lag of one is not enough evidence, because a
+        # correct consumer has the same lag if it is killed while processing the last record.
         has_finished = bool(stalled) or all(progress.session is not None and progress.session.has_left for progress in committed)
         is_off_by_one = has_finished and all(map(_is_off_by_one, committed))
         if not stalled and not is_off_by_one:
@@ -272,8 +277,8 @@ class CommitsPastEnd(_ProgressDiagnosis):
                 self._report(reading, progress, text, None, is_warning=True)
 
     def _is_past_end(self, reading: Reading, progress: Progress) -> bool:
-        """Whether the committed offset is past the end of the log. The fetched offsets are also checked, because the log may have been
-        truncated after a correct commit.
+        """Whether the committed offset is past both the log end and the offsets that the client has fetched. The second check excludes
+        commits that were valid until the log was truncated.
         """
         replica = self.cluster.leader_replica(reading.topic, progress.partition)
         is_calm = self.cluster.calm_ms > self.cluster.now_ms - progress.client.instance.started_ms
@@ -292,8 +297,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
     explains = ("never-commits", "quits-after-batch")
     explained_by = (*REJECTIONS, "max-poll-interval", "same-instance-id")
     STARTS_MIN: Final = 3
-    """How many times a consumer must start at the same offset before it is reported. Rereading records once after a crash is normal, so a
-    second start is reported only if that run also ends without making progress.
+    """A consumer is reported once it has started from the same offset this many times. It is normal to reread records once after a crash.
+    Two starts are therefore enough only if the second run also ends without making progress.
     """
 
     def review(self) -> None:
@@ -352,7 +357,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
                     alike[pattern, reading.topic, progress.partition, progress.first_offset].append((reading, progress))
         for (pattern, topic, _, _), runs in alike.items():
             instances = sorted({progress.client.instance for _, progress in runs}, key=lambda instance: instance.started_ms)
-            # Do not report concurrent instances. They use separate groups on purpose, so that each instance receives every record.
+            # Do not report instances that run concurrently. Such instances use separate groups on purpose, so that each one receives every
+            # record.
             if len(instances) < 2 or any(run.ended_ms is None or run.ended_ms > later.started_ms for run, later in pairwise(instances)):
                 continue
             client = client_key(min(runs, key=lambda run: run[1].delivered_ms)[1].client)

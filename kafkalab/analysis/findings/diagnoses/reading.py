@@ -42,7 +42,7 @@ class OpenTransaction(ClientDiagnosis):
     lasts_ms = 0
     apis = (ApiKey.FETCH,)
     OPEN_MS_MIN: Final = 1_000
-    """The minimum time that a transaction must be open to be reported. Every transaction blocks consumers briefly."""
+    """Report a transaction only if it stays open for at least this long. It is normal for a transaction to block consumers briefly."""
     SILENT_MS_MAX: Final = 30_000
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -109,7 +109,7 @@ class _Start:
 
 
 class BeganAtEnd(ClientDiagnosis):
-    """Detects a consumer without a committed offset that started at the latest offset and therefore skipped existing records."""
+    """Detects a consumer that skipped existing records because it had no committed offset and started at the latest offset."""
 
     kind = "began-at-end"
     title = translatable("Started at the latest offset")

@@ -1,4 +1,4 @@
-"""Diagnoses records that brokers accept but that have the wrong topic, partition or timestamp."""
+"""Detects records that have the wrong topic, partition or timestamp, even though the broker accepted them."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ class _Spread:
 class HotPartition(ClientDiagnosis):
     """Detects a partition that receives most of a topic's records.
 
-    Record counts are derived from offsets, because the request sample is biased toward one broker.
+    Records are counted using offsets. Counting the sampled requests would be inaccurate, because the sample is biased toward one broker.
     """
 
     kind = "hot-partition"
@@ -66,13 +66,15 @@ class HotPartition(ClientDiagnosis):
     RECORDS_MIN: Final = 1_000
     PLACEHOLDER_RECORDS_MIN: Final = 20
     PLACEHOLDER_KEYS: Final = (b"", b'""', b"null", b"None", b"undefined", b"[object Object]")
-    """These keys usually result from serializing a missing or unsuitable value, so fewer records are required to trigger a finding."""
+    """Keys that usually result from serializing a missing or unsuitable value. They are likely to be bugs, so they trigger a finding after
+    fewer records than other keys do.
+    """
     SHARE_MIN: Final = 0.8
     KEYS_MAX: Final = 100
     STICKY_REQUESTS_MAX: Final = 200
     STICKY_BYTES_MAX: Final = 2 << 20
-    """Sticky partitioning sends keyless records to one partition for a while. The request and byte limits are set high enough that a sticky
-    partitioner switches partitions before reaching them.
+    """The most requests and bytes that a sticky partitioner is expected to send to one partition. A sticky partitioner sends keyless
+    records to the same partition for a while, but it switches before reaching these limits.
     """
     LEVELS_LATE_MS: Final = 2_000
 
@@ -169,8 +171,8 @@ class _KeyPlacement(NamedTuple):
 class KeyInTwoPartitions(ClientDiagnosis):
     """Detects a key that is written to two partitions because producers use different hash functions.
 
-    A key is reported only if known hash functions explain both partition numbers. This excludes producers that choose partitions
-    explicitly.
+    A key is reported only if each of the two partitions is the result of applying a known hash function to the key. This avoids reporting
+    producers that choose partitions explicitly.
     """
 
     kind = "key-in-two-partitions"
@@ -185,7 +187,7 @@ class KeyInTwoPartitions(ClientDiagnosis):
     KEYS_MIN: Final = 5
     """The number of affected keys required for a finding. With fewer keys, the partitions could match a hash function by chance.
 
-    The minimum does not apply if the hash functions are the defaults of the two client libraries.
+    This minimum does not apply if each producer's choice of partition matches the default hash function of its client library.
     """
     KEY_BYTES_MAX: Final = 256
 
@@ -291,9 +293,10 @@ _WORD_LETTERS_MIN: Final = 4
 
 
 def looks_mistyped(name: str, other: str) -> bool:
-    """Whether two names differ only in case and separators, or by one typo in a word.
+    """Whether one name looks like a misspelling of the other. This is true if they differ only in letter case and separators, or if one
+    word has a single typo.
 
-    Names that belong to a numbered or lettered series are not treated as typos.
+    Names that differ only by a sequence number or letter are not treated as typos.
     """
     words, other_words = ([word.lower() for word in _WORD.findall(text)] for text in (name, other))
     if "".join(words) == "".join(other_words):

@@ -27,7 +27,7 @@ _WORK_APIS: Final = frozenset(EVERY_API).difference(apis_with(ApiRole.HANDSHAKE,
 _CHANGING_ROLES: Final = (ApiRole.WRITE, ApiRole.COMMIT, ApiRole.ACKNOWLEDGE, ApiRole.TRANSACTION, ApiRole.ADMIN)
 """The request types that change state. If a client gives up on one of these requests after an error, the change is lost.
 
-Fetches and lookups are excluded, because healthy clients also abandon them, for example during a rebalance.
+Fetches and lookups are excluded, because even a healthy client may give up on such a request, for example during a rebalance.
 """
 
 
@@ -194,8 +194,8 @@ class RejectedConnection(ClientDiagnosis):
             if row.cause is ClosingCause.REFUSED and row.rule is None:
                 self._closings[seen.client, row.detail] = _ClosedConnection(opened_ms, row.connection.listener, seen.id)
         elif row.is_delivered:
-            # The client id is not yet known when a TLS handshake fails, so the failure is resolved as soon as any of the application's
-            # clients succeeds.
+            # A failed TLS handshake has no client id, so it cannot be tied to a specific client. Treat the failure as resolved as soon as
+            # any of the application's clients connects successfully.
             for client in (seen.client.family, Client(row.application, "")):
                 self._accepted_ms[client] = max(opened_ms, self._accepted_ms.get(client, opened_ms))
 

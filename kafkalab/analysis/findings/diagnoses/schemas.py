@@ -22,8 +22,8 @@ from kafkalab.engine.telemetry.schema_failures import SchemaNotFound, SchemaReje
 _STREAMS_TOPICS: Final = ("-changelog", "-repartition")
 _STREAMS_JOIN_TOPICS: Final = ("-subscription-registration-", "-subscription-response-")
 _EXEMPT_HEADERS: Final = ("apicurio.", "kafka_dlt-", "__connect.errors.", "__streams.errors.")
-"""Records are not checked if they have a header with one of these prefixes. Such records either identify their schema in another way, or
-were copied unchanged to a dead letter queue.
+"""Header name prefixes that exempt a record from the check. A record with such a header either identifies its schema in another way, or was
+copied unchanged to a dead letter queue.
 """
 
 
@@ -45,7 +45,7 @@ class _WrittenRecords(NamedTuple):
 
 def _written_records(seen: Seen) -> Iterator[_WrittenRecords]:
     for (topic, partition, offset), pairs in groupby(seen.records, lambda pair: (pair[0].topic, pair[0].partition, pair[0].offset)):
-        # Skip the Kafka Streams internal topics in which the serialized data is wrapped in another format.
+        # Skip the internal topics in which Kafka Streams wraps the serialized data in its own format.
         if not topic.endswith(_STREAMS_TOPICS) and not any(name in topic.lower() for name in _STREAMS_JOIN_TOPICS):
             yield _WrittenRecords(topic, partition, offset, [record for _, record in pairs if not (record.headers and _is_exempt(record))])
 
@@ -55,8 +55,8 @@ def _is_exempt(record: Record) -> bool:
 
 
 def _requester(cluster: ClusterMirror, event: SchemaRejected | SchemaNotFound) -> Client:
-    """Return the client that sent a schema registry request. The client's name is taken from Kafka connections opened by the same process
-    or host.
+    """Return the client that sent a schema registry request. To find the client's name, look for Kafka connections from the same process or
+    host.
     """
     names = {connection.application for connection in cluster.connections.values() if connection.instance == event.instance}
     return Client(names.pop() if event.instance and len(names) == 1 else event.application, "")
@@ -103,8 +103,8 @@ class _Suspect(NamedTuple):
 class UnknownSchemaId(ClientDiagnosis):
     """Detects a schema id that the registry does not have.
 
-    Arbitrary binary data can be mistaken for a schema id. The producer is therefore reported only if a subject is registered for the topic,
-    or a consumer has looked up the id. If the write was not observed, the consumer is reported instead.
+    Arbitrary binary data can look like a schema id. To avoid false positives, the producer is reported only if the topic has a registered
+    subject or a consumer has looked up the id. If the Produce request was not observed, the consumer is reported instead.
     """
 
     kind = "unknown-schema-id"
@@ -153,8 +153,8 @@ class UnknownSchemaId(ClientDiagnosis):
         self.report(client, text, subject=event.subject, topic=topic, severity=severity)
 
     def _report_writer(self, suspect: _Suspect, schema_id: str) -> None:
-        # The schema id comes from the record itself. Use the placeholder that is redacted when a recording is saved without record
-        # contents.
+        # The schema id is part of the record's contents. Pass it in the {key} placeholder, which is redacted when a recording is saved
+        # without record contents.
         text = translatable("{client} wrote a value with schema ID {key} to {place}, but that ID is not in the registry.")
         if suspect.part == "key":
             text = translatable("{client} wrote a key with schema ID {key} to {place}, but that ID is not in the registry.")
@@ -163,7 +163,7 @@ class UnknownSchemaId(ClientDiagnosis):
 
 
 class RecordWithoutSchema(ClientDiagnosis):
-    """Detects a key or value that has no schema id, even though a matching subject is registered for the topic."""
+    """Detects a key or value that was written without a schema id to a topic that has a matching subject in the schema registry."""
 
     kind = "record-without-schema"
     title = translatable("Record without a schema")

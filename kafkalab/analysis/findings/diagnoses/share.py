@@ -1,4 +1,6 @@
-"""Diagnoses share group delivery problems. Leaders report deliveries directly, so no request sampling is needed."""
+"""Diagnoses share group delivery problems. These diagnoses do not depend on sampled requests, because partition leaders report deliveries
+directly.
+"""
 
 from __future__ import annotations
 
@@ -72,7 +74,7 @@ class PoisonRecord(_FailedDeliveryDiagnosis):
 class LocksExpire(_FailedDeliveryDiagnosis):
     """Detects a share consumer that held records until their acquisition locks expired.
 
-    The consumer must still have been connected, because its records would have been released immediately if it had disconnected.
+    An expired lock implies that the consumer was still connected, because a disconnect releases its records immediately.
     """
 
     kind = "locks-expire"

@@ -21,9 +21,9 @@ DETAIL_LENGTH_MAX: Final = 500
 
 
 class _NotReady(ClientDiagnosis):
-    """Base class for diagnoses that report an error status sent by the group coordinator to Kafka Streams threads.
+    """Base class for diagnoses that detect when the group coordinator sends an error status to Kafka Streams threads.
 
-    A thread fails soon after it receives such a status, so the finding is kept after the thread has exited.
+    A stream thread fails soon after it receives such a status. The finding therefore remains active even after the thread has exited.
     """
 
     apis = (ApiKey.STREAMS_GROUP_HEARTBEAT,)
@@ -34,7 +34,7 @@ class _NotReady(ClientDiagnosis):
         self._sources: Recent[str, dict[str, int]] = Recent(FINDINGS_PER_KIND_MAX)  # The partition counts of each group's source topics
 
     def still_holds(self, finding: Finding) -> bool:
-        """Keep the finding active while the source topics are unchanged, because the application would fail again."""
+        """Keep the finding active until the source topics change. Until then, restarting the application would cause the same failure."""
         sources = self._sources.get(finding.group, {})
         return bool(sources) and finding.group in self.cluster.groups and sources == self._partition_counts(sources)
 
@@ -47,7 +47,7 @@ class _NotReady(ClientDiagnosis):
         if request is None or response is None or response.error_code or request.member_epoch < 0 or response.status is None:
             return
         group = request.group_id
-        # All threads receive the same status, so the finding remains attributed to the first thread.
+        # Every Streams thread receives the same status. Keep a single finding, attributed to the first thread that received the status.
         earlier = [client for client, subject in self.findings if subject == group]
         detail = next((status.status_detail for status in response.status if status.status_code == self.status), None)
         if detail is not None:
@@ -83,7 +83,9 @@ class MissingSourceTopic(_NotReady):
 
 
 class NotCopartitioned(_NotReady):
-    """Detects joined topics with different partition counts, or an internal topic that no longer matches its source topic."""
+    """Detects a join between topics that have different partition counts. Also detects an internal topic that no longer matches its source
+    topic.
+    """
 
     kind = "not-copartitioned"
     title = translatable("Topics are not co-partitioned")
@@ -171,7 +173,7 @@ class LongRestore(_StreamThreadDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        # When each restore was first seen, keyed by group and then by member id.
+        # The time at which each member was first seen restoring its state, keyed by group and then by member id.
         self._since_ms: Recent[str, dict[str, float]] = Recent(200)
 
     def texts(self, name: str, group: GroupLevel) -> dict[str, str]:

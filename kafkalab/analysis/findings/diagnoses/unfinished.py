@@ -54,13 +54,13 @@ class NeverSent(_RunDiagnosis):
     severity = "hint"
     apis = (ApiKey.METADATA,)
     RUN_MS_MAX: Final = 5_000
-    """If the producer never looked up a topic, only runs up to this duration are reported. A producer that ran longer probably had nothing
-    to send.
+    """A producer that never looked up a topic is reported only if it exited within this time. If it ran longer, it probably had nothing to
+    send.
     """
     WINDOW_MS: Final = 10_000
     LOOKUPS_MIN: Final = 5
-    """If a producer repeats a successful metadata lookup this many times, it is assumed to be waiting for something to appear in the
-    metadata.
+    """A producer that keeps repeating a successful metadata lookup is probably waiting for something to appear in the metadata. This is the
+    number of lookups needed to draw that conclusion.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -128,14 +128,14 @@ class NeverFetched(_RunDiagnosis):
     def _is_fetching(self, instance: Instance) -> bool:
         """Whether telemetry shows that the instance is fetching.
 
-        The sampled requests cannot show this reliably, because a Fetch request is sampled only after its long poll has ended.
+        Telemetry is more reliable here than the sampled requests, because a Fetch request is not sampled until its long poll has ended.
         """
         levels = (self.cluster.view.get(ConnectionKey(node_id, number)) for node_id, _, number in instance.connections)
         return any(name in _FETCH_NAMES for level in levels if level is not None for name, _, _ in level.apis)
 
     def _quit_while_joining(self, instance: Instance, session: GroupSession) -> bool:
-        """Whether a consumer was closed while joining its group. Some libraries wait for the pending join response before leaving the
-        group.
+        """Whether a consumer was closed while joining its group. This includes a consumer that left immediately after joining, because some
+        libraries wait for the join to complete before they close.
         """
         if not session.has_joined:
             return session.protocol != "manual"
@@ -164,7 +164,9 @@ class NeverFetched(_RunDiagnosis):
 
 
 class UnreadRecords(_RunDiagnosis):
-    """Detects a standalone consumer (no group) that waited for new records and then exited, leaving existing records unread."""
+    """Detects a standalone consumer (one without a group) that exited without reading all existing records, even though it spent time
+    waiting for new ones.
+    """
 
     kind = "unread-records"
     title = translatable("Exited without reading existing records")
@@ -173,8 +175,8 @@ class UnreadRecords(_RunDiagnosis):
     severity = "hint"
     explained_by = (*REJECTIONS, "began-at-end", "offset-out-of-range", "open-transaction")
     WAIT_MS_MIN: Final = 2_000
-    """How long a consumer must have waited for records before it can be reported. This excludes tools that read specific records and then
-    exit immediately.
+    """A consumer is reported only if it has waited at least this long for records. This avoids reporting tools that read specific records
+    and then exit immediately.
     """
 
     def review(self) -> None:
@@ -201,8 +203,8 @@ class UnreadRecords(_RunDiagnosis):
             advice = translatable("To read existing records, seek to the earliest offset or check the {setting} setting.")
             self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_evidence(consumer))
         elif reading.partitions.keys() == {0} and starts.keys() - {0}:
-            # Report the consumer only if the partition it read is partition 0, which is the default in several libraries. Any other
-            # partition was probably chosen deliberately.
+            # Report the consumer only if it read partition 0, which several libraries use by default. Any other partition was probably
+            # chosen deliberately.
             text = translatable(
                 "{client} read only partition 0 of {topic}. The topic has {count} partitions, and there are records in other partitions."
             )
@@ -259,9 +261,10 @@ class UnacknowledgedAtExit(_RunDiagnosis):
                 self._examine_share_groups(tracked)
 
     def _examine_ledger(self, producer: TrackedClient) -> None:
-        """Report a producer's unacknowledged records using the ledger's count, which is not affected by sampling.
+        """Report a producer's unacknowledged records. The count comes from the ledger, so request sampling does not affect it.
 
-        The count covers all runs of the application. It is used only if there was just one run and no fault occurred during that run.
+        The ledger's count includes all runs of the application. It is therefore used only if the application has run just once, and no
+        fault occurred during that run.
         """
         application = producer.instance.application
         if application.runs > 1 or self.cluster.calm_ms < self.cluster.now_ms - application.started_ms:
@@ -299,8 +302,8 @@ class UnacknowledgedAtExit(_RunDiagnosis):
 
 
 class NeverLeft(_RunDiagnosis):
-    """Detects a process that exited while partitions were still assigned to its consumer. This is expected for static members and Kafka
-    Streams.
+    """Detects a process that exited while partitions were still assigned to its consumer. Static members and Kafka Streams applications
+    exit this way by design.
     """
 
     kind = "never-left"

@@ -26,7 +26,9 @@ _LOOPBACK: Final = ("localhost", "127.0.0.1", "::1")
 
 
 class NoPartitions(ClientDiagnosis):
-    """Detects a member of a stable group that has no assignment because there are not enough partitions."""
+    """Detects a consumer that has no assignment even though its group is stable, because there are not enough partitions for all
+    members.
+    """
 
     kind = "no-partitions"
     title = translatable("No partitions assigned")
@@ -187,8 +189,8 @@ class AddressNotReached(ClientDiagnosis):
                     address=referral.address,
                     span=seconds(waited_ms),
                 )
-                # Report only a hint if the client has no group, because an idle producer may also stay on its bootstrap connection. A
-                # healthy consumer always connects to its coordinator.
+                # If the client has no group, report a hint instead of a warning. It could be an idle producer, which has no reason to leave
+                # its bootstrap connection. A healthy consumer, by contrast, always connects to its coordinator.
                 self.report(client, text, group=referral.group, proof=[referral.request], severity=None if referral.group else "hint")
 
 

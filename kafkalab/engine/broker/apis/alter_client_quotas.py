@@ -1,6 +1,6 @@
 """AlterClientQuotas, versions 0 and 1: changes the quotas of users, client ids and addresses (KIP-546, KIP-612).
 
-v1 is flexible. The quotas of users and client ids are enforced by :mod:`~kafkalab.engine.broker.quotas`.
+v1 is flexible. User and client id quotas are enforced by :mod:`~kafkalab.engine.broker.quotas`.
 """
 
 from __future__ import annotations

@@ -4,8 +4,8 @@ v2 identifies topics by id. v3 adds the broker epoch of each ISR member (KIP-903
 cannot join the ISR unnoticed.
 
 The leader sends its last known partition epoch, so it never overwrites a change that it has not seen. An ISR change may complete a
-reassignment. If this moves leadership to another broker, the old leader receives an error even though its change was applied (KIP-841,
-KIP-903).
+reassignment, which in turn may move leadership to another broker. In that case, the old leader receives an error even though its change was
+applied (KIP-841, KIP-903).
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import AlterPartitionRequest, AlterPartitionResponse
 
 CAUSES_KEPT: Final = 256
-"""The size of the cache of explanations for ISR changes. A broker usually catches up on hundreds of partitions at the same time, so the
-same explanation is needed many times.
+"""The maximum number of cached explanations for ISR changes. Caching helps because a broker usually catches up on hundreds of partitions at
+once, and they all need the same explanation.
 """
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
@@ -117,7 +117,7 @@ def _alter_one(
 
 
 def _check(broker_id: int, partition: PartitionRegistration, data: AlterPartitionRequest.Partition, isr: tuple[int, ...]) -> None:
-    """Validate the leader's view of the partition against the metadata image, in the same order as Kafka."""
+    """Validate the leader's view of the partition against the metadata image. The checks run in the same order as in Kafka."""
     if data.leader_epoch > partition.leader_epoch or data.partition_epoch > partition.partition_epoch:
         # The leader has newer metadata than this node, so another controller must be active.
         raise ApiError(Errors.NOT_CONTROLLER)

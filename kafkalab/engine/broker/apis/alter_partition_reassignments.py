@@ -104,8 +104,8 @@ def _reassign(
         if len(present) != len(wanted):
             raise ApiError(Errors.INVALID_REPLICATION_FACTOR, f"The replication factor is changed from {len(present)} to {len(wanted)}")
     removing = tuple(sorted(set(partition.replicas) - set(wanted)))
-    # Replicas that an ongoing reassignment is still adding remain in adding_replicas, even though they are already in the replica list
-    # (KIP-455).
+    # An earlier reassignment may still be adding some replicas. Keep them in adding_replicas, even though they already appear in the
+    # replica list (KIP-455).
     adding = tuple(sorted(set(wanted) - (set(partition.replicas) - set(partition.adding_replicas))))
     target = PartitionTarget(replicas=wanted + removing, removing=removing, adding=adding)
     return controller.elections.change(topic, partition_id, target)

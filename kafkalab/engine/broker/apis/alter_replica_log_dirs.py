@@ -1,9 +1,9 @@
-"""AlterReplicaLogDirs, versions 1 and 2: moves replicas of this broker to other log directories (KIP-113).
+"""AlterReplicaLogDirs, versions 1 and 2: moves replicas between this broker's log directories (KIP-113).
 
 v2 is flexible. A successful response means only that the move has started. DescribeLogDirs reports its progress.
 
 If this broker does not have the replica yet, it returns REPLICA_NOT_AVAILABLE. If the partition does not exist, it returns
-UNKNOWN_TOPIC_OR_PARTITION. A replica that is created later is still placed in the requested directory.
+UNKNOWN_TOPIC_OR_PARTITION. The broker still remembers the requested directory, and uses it if the replica is created later.
 """
 
 from __future__ import annotations

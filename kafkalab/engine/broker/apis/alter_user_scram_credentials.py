@@ -33,7 +33,9 @@ authorize = on_cluster(AclOperation.ALTER)
 def handle(
     services: ControllerServices, ctx: RequestContext[AlterUserScramCredentialsResponse.Body], request: AlterUserScramCredentialsRequest
 ) -> None:
-    """Apply the credential changes. Each user succeeds or fails independently, and may appear only once in the request."""
+    """Apply the credential changes. The change for each user succeeds or fails independently. A user may appear only once in the
+    request.
+    """
     services.submit(ctx, request, _plan, error_response)
 
 

@@ -161,7 +161,7 @@ def _allow_shutdown(controller: QuorumController, broker: BrokerRegistration, is
     plan.response = _reply(broker, is_caught_up, fenced=True, may_go=True).response
 
     def forget(_last_offset: int) -> None:
-        # Remove the session now, so that the broker does not have to wait for it to expire when it restarts and registers again.
+        # Remove the session now. Otherwise, a restarted broker could not register until its old session had expired.
         controller.sessions.remove(broker.broker_id)
 
     plan.on_committed = forget

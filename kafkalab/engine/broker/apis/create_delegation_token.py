@@ -71,8 +71,8 @@ def _check_principals(ctx: RequestContext, owner: Principal, renewers: list[Prin
         and not ctx.access.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, str(owner))
     ):
         raise ApiError(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED)
-    # The owner and the renewers must be User principals. A client that logs in with the token always becomes User:<owner name>, even if the
-    # ACLs were checked against a different principal type.
+    # The owner and the renewers must be User principals, because a client that logs in with the token always becomes User:<owner name>.
+    # With any other principal type, the client's identity would differ from the principal that the ACLs were checked against.
     if any(principal.type != USER for principal in (owner, *renewers)):
         raise ApiError(Errors.INVALID_PRINCIPAL_TYPE)
     if any(len(str(principal).encode()) > tokens.PRINCIPAL_BYTES_MAX for principal in (owner, ctx.principal, *renewers)):

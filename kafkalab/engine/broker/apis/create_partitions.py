@@ -37,8 +37,8 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: CreatePart
     growth = 0
     for wanted in request.topics:
         topic = controller.image.topic(wanted.name)
-        # Leave topics with manual assignments out of this check. The request size already limits how many partitions they can add, and that
-        # number is checked later.
+        # Skip topics with manual replica assignments. Each of their new partitions is listed in the request, so the request size limits how
+        # many there can be. Their partition count is checked later.
         if topic is not None and counts[wanted.name] == 1 and wanted.assignments is None:
             growth += max(0, wanted.count - len(topic.partitions))
     check_partition_count(growth)

@@ -37,7 +37,8 @@ def handle(services: BrokerServices, ctx: RequestContext[DeleteGroupsResponse.Bo
                 services.share_state, group_id, None, lambda error, errors: answer(max([error, *errors.values()], key=bool))
             )
         except ApiError as refusal:
-            # Return only COORDINATOR_LOAD_IN_PROGRESS here. Other errors are reported later, when the group itself is deleted.
+            # Ignore all errors here except COORDINATOR_LOAD_IN_PROGRESS. The next step, which deletes the group itself, reports the other
+            # errors.
             answer(refusal.error if refusal.error is Errors.COORDINATOR_LOAD_IN_PROGRESS else Errors.NONE)
 
     def delete(errors: dict[str, Errors]) -> None:

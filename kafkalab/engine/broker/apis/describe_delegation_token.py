@@ -1,6 +1,6 @@
 """DescribeDelegationToken, versions 1 to 3: returns the tokens of the given users, or all tokens visible to the client.
 
-v2 is flexible, v3 adds the requester of each token (KIP-373). The protocol exposes a token's HMAC to anyone who may describe the token.
+v2 is flexible, and v3 adds the requester of each token (KIP-373). Any principal that is allowed to describe a token also receives its HMAC.
 """
 
 from __future__ import annotations
@@ -24,7 +24,9 @@ authorize = in_handler
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: DescribeDelegationTokenRequest) -> DescribeDelegationTokenResponse.Body:
-    """Return the matching tokens. A token matches if the user is its owner, its requester or one of its renewers."""
+    """Return the requested tokens that the user is allowed to see. A token is always visible to its owner, its requester and its
+    renewers.
+    """
     tokens.check(services, ctx)
     asked = None if request.owners is None else set(map(str, tokens.principals_in(request.owners)))
     rows: list[DescribeDelegationTokenResponse.Token.Body] = []

@@ -21,8 +21,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse
 
 authorize = in_handler
-"""The handler requires Describe on each topic. It removes unauthorized topics before paginating, so that the page cursor cannot reveal
-their names.
+"""The handler checks the Describe permission on each topic itself. It removes unauthorized topics before paginating, so that the page
+cursor cannot reveal their names.
 """
 
 

@@ -22,7 +22,8 @@ authorize = anyone
 def handle(services: Services, ctx: RequestContext, request: ExpireDelegationTokenRequest) -> None:
     """Change a token's expiry time. A negative period removes the token.
 
-    Sessions that have already authenticated with the token remain valid until the token's previous expiry time.
+    Sessions that have already authenticated with the token are not affected. They remain valid until the token would otherwise have
+    expired.
     """
 
     def plan(controller: QuorumController, request: ExpireDelegationTokenRequest) -> Plan[ExpireDelegationTokenResponse.Body]:

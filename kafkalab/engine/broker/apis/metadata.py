@@ -62,7 +62,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: MetadataReque
 
 
 def _with_operations(ctx: RequestContext, topic: MetadataResponse.Topic.Body) -> MetadataResponse.Topic.Body:
-    # Kafka also returns authorized operations for a nonexistent topic name, but not for an unknown id.
+    # As in Kafka, return the authorized operations for a nonexistent topic if it was requested by name, but not if it was requested by id.
     if topic["name"] is None or topic["error_code"] == Errors.TOPIC_AUTHORIZATION_FAILED:
         return topic
     return {**topic, "topic_authorized_operations": authorized_operations(ctx, ResourceType.TOPIC, topic["name"])}

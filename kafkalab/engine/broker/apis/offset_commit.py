@@ -4,7 +4,7 @@ v3 adds the throttle time. v4 sends the response before throttling the client. v
 (KIP-320). v7 adds static members (KIP-345). v8 is flexible. v9 adds the consumer protocol's error codes, and v10 identifies topics by id
 (both KIP-848).
 
-Kafka 4.0 removed version 0, which stores the offsets in ZooKeeper, and version 1, in which the client can set the commit time.
+Version 0 stores the offsets in ZooKeeper, and version 1 lets the client set the commit time. Kafka 4.0 removed both versions.
 """
 
 from __future__ import annotations

@@ -36,7 +36,7 @@ TOPIC_IDS_FROM: Final = 10
 
 _Offsets = Mapping[TopicPartition, OffsetCommitValue]
 _ERRORS_FOR_OLDER_CONSUMERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDINATOR}
-"""Older consumers do not expect COORDINATOR_NOT_AVAILABLE from this API, so it is replaced with NOT_COORDINATOR, which makes them
+"""Replaces COORDINATOR_NOT_AVAILABLE, which older consumers do not expect from this API. They receive NOT_COORDINATOR instead, and then
 rediscover the coordinator.
 """
 

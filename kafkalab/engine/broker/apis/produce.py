@@ -6,7 +6,7 @@ allows zstd. v8 returns an error message and the invalid records. v9 is flexible
 topic ids (KIP-516).
 
 Versions 0 to 2 use legacy message sets, which are converted to record batches. The broker accepts these versions only when it emulates a
-release before 4.0. It always advertises them, because librdkafka requires them to be listed.
+release before 4.0. However, it advertises them for every release, because librdkafka requires them to be listed.
 """
 
 from __future__ import annotations
@@ -200,7 +200,8 @@ def _verification_error(error: Errors, *, adds_partitions: bool) -> ProduceResul
     if error is Errors.INVALID_TXN_STATE:
         return ProduceResult(error, message="Partition was not added to the transaction")
     if error in _COORDINATOR_UNAVAILABLE or (error is Errors.CONCURRENT_TRANSACTIONS and not adds_partitions):
-        # Older clients do not retry coordinator errors correctly. NOT_ENOUGH_REPLICAS makes them retry without a metadata refresh.
+        # Older clients do not retry coordinator errors correctly. Return NOT_ENOUGH_REPLICAS instead, which makes them retry without a
+        # metadata refresh.
         return ProduceResult(
             Errors.NOT_ENOUGH_REPLICAS,
             message=f"Unable to verify the partition has been added to the transaction. Underlying error: {error.name}",

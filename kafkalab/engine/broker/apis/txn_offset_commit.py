@@ -1,7 +1,7 @@
 """TxnOffsetCommit, versions 0 to 6: commits a group's offsets as part of a transaction.
 
 v1 sends the response before throttling the client. v2 adds leader epochs (KIP-320). v3 is flexible and adds the group member's identity
-(KIP-447). v4 can return TRANSACTION_ABORTABLE, and from v5 on, this request also adds the group to the transaction (both KIP-890). v6
+(KIP-447). v4 can return TRANSACTION_ABORTABLE (KIP-890). From v5 on, the request also adds the group to the transaction (KIP-890). v6
 identifies topics by id, and can return GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319).
 """
 
@@ -31,8 +31,8 @@ TOPIC_IDS_FROM: Final = 6
 EXACT_GROUP_ERRORS_FROM: Final = 6
 
 _SEEN_BY_PRODUCERS: Final = {
-    # Older producers do not retry after NETWORK_EXCEPTION. COORDINATOR_LOAD_IN_PROGRESS makes them retry without looking up the coordinator
-    # again.
+    # Return COORDINATOR_LOAD_IN_PROGRESS instead of NETWORK_EXCEPTION, which older producers do not retry. The producer then retries
+    # without looking up the coordinator again.
     Errors.NETWORK_EXCEPTION: Errors.COORDINATOR_LOAD_IN_PROGRESS,
 }
 _FOR_OLDER_PRODUCERS: Final = {

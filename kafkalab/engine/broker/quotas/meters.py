@@ -51,7 +51,8 @@ class Rate:
 class TokenBucket:
     """A token bucket whose capacity is the total quota across all sample windows.
 
-    A single request may take more tokens than the bucket holds. Otherwise, a topic with many partitions could never be created.
+    A single request is allowed to consume more tokens than the bucket holds. Otherwise, a topic with many partitions could never be
+    created.
     """
 
     __slots__ = ("_at_ms", "_burst_ms", "_used")

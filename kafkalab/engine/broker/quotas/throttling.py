@@ -70,7 +70,7 @@ class Throttling:
 
 
 class RequestQuota:
-    """Counts a request against the client's quotas, and wraps the response channel so that it can throttle the client."""
+    """Counts a request against the client's quotas. Also wraps the response channel in order to throttle the client."""
 
     def __init__(self, ctx: RequestContext, accounts: Mapping[str, QuotaAccount], windows: Windows, clock: Clock) -> None:
         self._channel = ctx.channel
@@ -133,8 +133,8 @@ class RequestQuota:
         """
         if (account := self._account(name)) is None:
             return False
-        # As in Kafka, cap the throttle time for the request time quota at one sample window. This limits the penalty for a single slow
-        # request, such as one that runs during a GC pause.
+        # As in Kafka, a client that exceeds the request time quota is throttled for at most one sample window. This limits the penalty for
+        # a single slow request, such as one that runs during a GC pause.
         most_ms = self._windows.size_ms if name == REQUEST else _INT32_MAX
         throttle_ms = round(min(account.meter.throttle_ms(account.limit, self._clock.now_ms()), most_ms))
         self._increase_throttle(throttle_ms, name)
@@ -147,7 +147,9 @@ class RequestQuota:
     # --- the channel ---------------------------------------------------------------------------
 
     def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
-        """Send the response with the throttle time. As in Kafka, acks=0 produce requests are throttled only by the byte rate."""
+        """Add the throttle time to the response and send it. As in Kafka, acks=0 produce requests are subject only to the byte rate
+        quota.
+        """
         if ctx.api_key is ApiKey.PRODUCE:
             self._check_quota(PRODUCE)
         if body is not None:
@@ -158,7 +160,9 @@ class RequestQuota:
         self._channel.send_response(ctx, body)
 
     def send_encoded(self, ctx: RequestContext, frame: bytes) -> None:
-        """Relay a controller's response, using the longer of the controller's and this broker's throttle times."""
+        """Relay a controller's response to the client. Use the controller's throttle time or this broker's throttle time, whichever is
+        longer.
+        """
         self._check_quota(REQUEST)
         _, at = codec.read_response_header(ctx.api_key, ctx.version, frame)
         if response_fields(ctx.api_key, ctx.version)[0] == "throttle_time" and len(frame) >= at + _INT32.size:

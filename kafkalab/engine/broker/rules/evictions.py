@@ -33,7 +33,7 @@ def expire_member(services: BrokerServices, heartbeat: Mapping[str, Any], then: 
 def fence_producer(services: BrokerServices, transactional_id: str, then: Callable[[], None], attempt: int = 1) -> None:
     """Fence a producer by initializing its transactional id, as a second producer would.
 
-    If a transaction is open, the first attempt only aborts it, so the initialization is retried.
+    Retries are needed because, if a transaction is open, the first attempt only aborts that transaction.
     """
 
     def answered(error: Errors, _producer: object) -> None:

@@ -1,4 +1,4 @@
-"""Matches a node's requests against the fault rules, and tracks the requests that rules are holding.
+"""Matches a node's requests against the fault injection rules, and tracks which requests are currently held by a rule.
 
 When a request matches, the cluster-wide rule registry decides which rule fires. The request waits for that decision, which may come from
 another process. Other connections are not blocked. While no rule is active, requests bypass this module.
@@ -33,8 +33,8 @@ from kafkalab.engine.telemetry.rule_wording import detail_of
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, Outcome, Rule, RuleHit, RuleState
 
 HITS_REPORTED_MAX: Final = 5
-"""The number of times that a fault rule emits an event for every hit. After that, it emits events only for the 10th hit, the 100th hit, and
-so on.
+"""A fault rule emits an event each time it fires, until it has fired this many times. After that, it emits an event only the 10th time, the
+100th time, and so on.
 """
 
 
@@ -56,8 +56,8 @@ class RuleGate:
 
     def __init__(self, node_id: int, clock: Clock, sink: TelemetrySink, states: Sequence[RuleState]) -> None:
         self.referee: Referee | None = None
-        """Decides which fault rule fires when a request matches. It reports its decision through a callback on the node's thread. Set by
-        the code that runs the node.
+        """The function that decides which fault rule fires when a request matches. It reports its decision through a callback on the node's
+        thread. The code that runs the node sets this attribute.
         """
         self._node_id = node_id
         self._clock = clock
@@ -133,8 +133,8 @@ class RuleGate:
             request.fail(behind, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
             return
         matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}
-        # A rule that corrupts records cannot be evaluated until the response exists. By then, it is too late to apply other rules to the
-        # request, so the rules that follow it are skipped.
+        # A rule that corrupts records can be evaluated only after the response is built. By then, it is too late to apply any other rule to
+        # the request, so skip the remaining rules.
         corrupting = {rule_id: rules[rule_id] for rule_id in matched if rules[rule_id].corrupt}
         first = tuple(takewhile(lambda rule_id: rule_id not in corrupting, matched))
 

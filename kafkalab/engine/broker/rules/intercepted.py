@@ -191,7 +191,7 @@ class InterceptedRequest:
         elif (rest := without(self.body, subjects, self.services.image.topic_name)) is not None:
             self.handle_then(answer, rest)
         elif ctx.api_key is ApiKey.METADATA:
-            # Run the handler without topics, so that the response still lists the brokers.
+            # The response must still list the brokers, so run the handler with an empty topic list.
             self.handle_then(answer, {**self.body, "topics": []})
         else:
             answer(None)
@@ -199,7 +199,8 @@ class InterceptedRequest:
     def _without_share_work(self, subjects: Sequence[RuleSubject]) -> Body:
         """Rewrite a ShareFetch or ShareAcknowledge request so that it neither acquires nor acknowledges records in the given partitions.
 
-        The request must still advance the share session's epoch and keep those partitions in the session.
+        The partitions cannot simply be dropped, because they must stay in the share session. The request must also still advance the
+        session's epoch.
         """
         failed = {(subject.topic_id, subject.partition) for subject in subjects}
 

@@ -4,8 +4,8 @@ A partition accepts any sequence number from a previously unseen producer. Witho
 appended, and the retry of the first batch would be rejected. The producer would assume that the retry was a duplicate, and the records in
 that batch would be lost.
 
-A real failure, such as a leader change, would cause the later batches to be rejected too. This module therefore rejects them, using the
-error that the broker normally returns for a gap in sequence numbers.
+In a real failure, such as a leader change, the broker would reject the later batches too. This module simulates that by rejecting them with
+the usual error for a gap in sequence numbers.
 """
 
 from __future__ import annotations
@@ -45,14 +45,15 @@ class SequenceGaps:
         return bool(self._gaps)
 
     def refused(self, request: InterceptedRequest, subjects: Sequence[RuleSubject]) -> None:
-        """Record that a fault rule rejected the request's batches for the given partitions, so the broker never handled them."""
+        """Record that a fault rule rejected the request's batches for the given partitions before the broker could handle them."""
         for subject, key, sequence in _batches(request):
             if sequence == 0 and subject in subjects and key not in self._gaps:
                 self._gaps[key] = self._clock.call_later(GAP_KEPT_MS, partial(self._close, key))
                 self._changed()
 
     def blocked_by_gaps(self, request: InterceptedRequest) -> list[RuleSubject]:
-        """Return the partitions in a Produce request that must be rejected because the producer's first batch is still missing.
+        """Return the partitions for which a Produce request must be rejected, because they have not yet received the producer's first
+        batch.
 
         A partition accepts writes again once the producer retries that batch.
         """

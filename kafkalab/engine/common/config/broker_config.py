@@ -73,7 +73,8 @@ def definition_of(key: str) -> ConfigDefinition:
 
 
 def check_kraft_bounds(settings: Mapping[str, str]) -> None:
-    """Validate new config values for a KRaft cluster. Kafka 4 allows a narrower range for some configs than Kafka 3.9 does.
+    """Validate new config values against the ranges that apply in KRaft mode. For some configs, Kafka 4 allows a narrower range than Kafka
+    3.9.
 
     :raises ConfigError: if a value is invalid, or is valid only in ZooKeeper mode.
     """

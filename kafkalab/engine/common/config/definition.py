@@ -23,7 +23,7 @@ _QUOTES: Final = "\"'`\u00ab\u00bb\u2018\u2019\u201a\u201c\u201d\u201e\x84\x91\x
 
 
 def likely_mistake(value: str) -> str:
-    """Return a hint if a value seems to include stray quotes or a comment, or an empty string otherwise."""
+    """Return a hint if a value seems to include a comment or stray quotes. Otherwise, return an empty string."""
     text = value.strip()
     if len(text) > 1 and text[0] in _QUOTES and text[-1] in _QUOTES:
         return "the quotes are treated as part of the value, so remove them"

@@ -41,7 +41,8 @@ class ConfigEntry:
 
 
 _LISTENER_CONFIG = re.compile(r"listener\.name\.[^.]*\.(.*)", re.DOTALL)
-# Groups of configs that control the same setting. DescribeConfigs lists the whole group as synonyms for each config in it.
+# Groups of configs that control the same setting. When DescribeConfigs describes one of these configs, it lists the whole group as
+# synonyms.
 _BROKER_SYNONYMS: dict[str, tuple[str, ...]] = {}
 for _chain in TOPIC_SYNONYMS.values():
     if len(_chain) > 1:

@@ -91,7 +91,7 @@ def validate_dynamic_configs(configs: Mapping[str, str], config: BrokerConfig, *
     except ConfigError as error:
         raise ApiError(Errors.INVALID_REQUEST, error.message) from None
     if complaint is not None:
-        # The odd wording matches Kafka, which puts the explanation in the part of the message that is meant for the rejected value.
+        # This message reads oddly, but it matches Kafka's. Kafka inserts the explanation where the rejected value would normally appear.
         raise ApiError(
             Errors.INVALID_REQUEST,
             f"Invalid value org.apache.kafka.common.config.ConfigException: {complaint} for configuration Invalid dynamic configuration",

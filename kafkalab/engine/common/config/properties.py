@@ -77,7 +77,8 @@ def read_properties(path: Path) -> Iterator[Property]:
             encoding = encoding_of(file.peek(4))
             if encoding == "utf-8-sig":
                 file.read(len(codecs.BOM_UTF8))
-            # Read UTF-8 files as ISO-8859-1 first. It maps each byte to one character, so each line can later be re-decoded individually.
+            # Decode the file as ISO-8859-1 first, even if it is UTF-8. ISO-8859-1 maps each byte to one character, so each line can later
+            # be converted back to bytes and decoded separately.
             by_line = encoding.startswith("utf-8")
             with io.TextIOWrapper(file, "iso-8859-1" if by_line else encoding, newline=None) as lines:
                 yield from _properties(lines, str(path), may_be_utf8=by_line)

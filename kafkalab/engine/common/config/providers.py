@@ -123,7 +123,7 @@ def _from_directory(parameters: _Parameters, path: str, key: str) -> str:
 def _checked_path(parameters: _Parameters, path: str) -> Path:
     """Return a path after checking it against the config provider's ``allowed.paths``.
 
-    Symbolic links are not resolved, because Kubernetes uses them to mount secrets. Kafka behaves the same way.
+    As in Kafka, symbolic links are not resolved. This matters because Kubernetes mounts secrets through symbolic links.
     """
     if not path:
         raise _UnresolvedVariable("this provider takes a path and a key, with a colon between them")

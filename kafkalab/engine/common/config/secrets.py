@@ -16,8 +16,8 @@ SOUNDS_SECRET: Final = re.compile(
 def is_secret_config(name: str, *, of_broker: bool) -> bool:
     """Whether the value of a config must be hidden.
 
-    Unknown broker configs are always hidden, because they may be plugin passwords. Other configs are hidden only if their name suggests a
-    secret, so a user who misspells a topic config can still see its value.
+    The values of unknown broker configs are always hidden, because they may be plugin passwords. Other values are hidden only if the config
+    name suggests a secret. This way, a user who misspells a topic config can still see the value.
     """
     if of_broker:
         return is_sensitive_on_broker(name)

@@ -194,7 +194,8 @@ def settings_without_effect(settings: Mapping[str, str]) -> list[str]:
 
 
 def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: bool = False) -> None:
-    """Reject security configs that would have no effect, such as unimplemented Java classes or TLS keys that no listener uses.
+    """Reject security configs that would have no effect. Examples are a config that names an unsupported Java class, or a TLS key that no
+    listener uses.
 
     :param names_listeners: whether the ``listeners`` config is set. If so, that config determines which listeners use TLS and SASL,
         as in Apache Kafka.

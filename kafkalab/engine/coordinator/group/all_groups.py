@@ -33,8 +33,8 @@ class AllGroups:
         self._classic = classic
         self.with_epochs: Final = others
         for home in others:
-            # The lookup also searches the calling manager's own groups. This is harmless, because a manager uses it only for group ids that
-            # it does not have.
+            # This lookup searches all group managers, including the one that calls it. That is harmless, because a manager calls it only
+            # after failing to find the id among its own groups.
             home.is_other_type = lambda group_id: self._find_epoch_group(group_id) is not None
 
     def __iter__(self) -> Iterator[Group]:

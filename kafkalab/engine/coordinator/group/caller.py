@@ -20,5 +20,7 @@ class Caller(NamedTuple):
     """The client's address in Kafka's format: ``/127.0.0.1``."""
     version: int
     sees_topic: Callable[[str], bool] | None = None
-    """Returns whether the client is authorized to describe a topic. None if the client can describe all topics."""
+    """A function that checks whether the client is authorized to describe a topic. This field is None if the client can describe all
+    topics.
+    """
     identity: ClientIdentity = UNIDENTIFIED

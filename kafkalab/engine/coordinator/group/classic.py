@@ -375,8 +375,8 @@ class ClassicGroup:
             member.assignment = assignments.get(member.member_id, b"")
 
     def select_protocol(self) -> str:
-        """Select the group's protocol by vote. Each member votes for one of the protocols that all members support. In a tie, the protocol
-        that received its first vote earliest wins.
+        """Select the group's protocol by vote. Each member votes for one of the protocols that all members support. If there is a tie, the
+        protocol that was voted for first wins.
         """
         candidates = self._common_protocols()
         votes = Counter(member.vote(candidates) for member in self.members.values())

@@ -3,8 +3,8 @@
 The classic group protocol treats subscriptions and assignments as opaque bytes. For a classic group, the coordinator decodes them for two
 purposes: to keep the offsets of subscribed topics from expiring, and to display the assignment.
 
-The coordinator needs only the version 0 fields for this, and later versions only append fields. Both formats start with an int16 version.
-In a subscription, this is followed by an array of topics. In an assignment, it is followed by an array of (topic, array of partitions). The
+Both purposes require only the version 0 fields, and later versions only append fields. Subscriptions and assignments both start with an
+int16 version. A subscription continues with an array of topics. An assignment continues with an array of (topic, array of partitions). The
 newer fields are decoded only for consumer group members that use the classic protocol.
 """
 
@@ -20,7 +20,7 @@ CONNECT_PROTOCOL_TYPE: Final = "connect"
 URL_LENGTH_MAX: Final = 300
 OWNED_PARTITIONS_FROM: Final = 1
 RACK_FROM: Final = 3
-"""The first subscription versions that include the owned partitions and the rack id, respectively."""
+"""The subscription version that introduced owned partitions, and the version that introduced the rack id."""
 
 _I16 = struct.Struct(">h")
 _I32 = struct.Struct(">i")

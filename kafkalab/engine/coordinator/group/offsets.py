@@ -151,7 +151,7 @@ class GroupOffsets:
     def delete(self, group_id: str, partitions: Sequence[TopicPartition], answer: DeleteAnswer, client_id: str = "") -> Result:
         """Delete a group's committed and pending offsets for the given partitions. Partitions without an offset are ignored.
 
-        :raises ApiError: if the group does not exist, or its offsets cannot be deleted while it has members.
+        :raises ApiError: if the group does not exist, or if it has members and does not allow offset deletion in that state.
         """
         group = self._groups.get(group_id)
         if group is None:

@@ -48,7 +48,7 @@ disconnected clients are eventually removed.
 """
 
 MEMBER_ID_REQUIRED_FROM: Final = 4
-"""The first JoinGroup version in which a new member must join again with the member id from the first response."""
+"""From this JoinGroup version on, a new member joins twice. The first request obtains a member id, and the second uses it."""
 SKIP_ASSIGNMENT_FROM: Final = 9
 """The first JoinGroup version that can tell a rejoining static leader to skip computing a new assignment."""
 
@@ -150,7 +150,9 @@ class ClassicGroups:
             member.answer_sync({"error_code": Errors.REBALANCE_IN_PROGRESS})
 
     def adopt(self, group: ClassicGroup, cause: str) -> Result | None:
-        """Take over a group that was downgraded from a consumer group. Start its members' session timers and trigger a rebalance."""
+        """Take over a group that was downgraded from the consumer protocol to the classic protocol. Start its members' session timers and
+        trigger a rebalance.
+        """
         self.by_id[group.group_id] = group
         for member in group.members.values():
             self._await_heartbeat(group, member, member.session_timeout_ms)
@@ -664,7 +666,7 @@ def generation_record(group: ClassicGroup, assignments: Mapping[str, bytes]) -> 
 
 
 def rebalance_timeout_of(caller: Caller, request: JoinGroupRequest) -> int:
-    """Return the member's rebalance timeout. JoinGroup version 0 carries only a session timeout."""
+    """Return the member's rebalance timeout. JoinGroup version 0 has no rebalance timeout, so the session timeout is used instead."""
     timeout: int = request.session_timeout if caller.version == 0 else request.rebalance_timeout
     return timeout
 

@@ -22,7 +22,7 @@ SERIES_KEPT_MAX: Final = 1_000
 
 
 class Resets:
-    """Detects offset resets by tracking each group's recent commits from clients that are not members."""
+    """Detects offset resets by tracking recent commits made by clients outside the group."""
 
     def __init__(self) -> None:
         self._series: dict[str, tuple[float, int]] = {}  # group id -> (time of the last commit, number of consecutive periodic commits)
@@ -30,15 +30,16 @@ class Resets:
     def moves(
         self, commit: OffsetCommit, before: Mapping[TopicPartition, OffsetCommitValue], *, had_members: bool, now_ms: float
     ) -> list[OffsetMove]:
-        """Given a commit from a client that is not a group member, return the offsets that it reset. Return an empty list if the client
-        appears to be an ordinary consumer.
+        """Return the offsets that a commit has reset. The commit must come from a client that is not a group member. Return an empty list
+        if that client appears to be an ordinary consumer.
         """
         new = {entry.topic_partition: entry.offset for entry in commit.partitions}
         moves = [OffsetMove(*tp, before[tp].offset if tp in before else -1, offset) for tp, offset in sorted(new.items())]
         moves = [move for move in moves if move.old != move.new]
         if not moves or any(move.new < move.old for move in moves):
             return moves
-        # A commit that includes a leader epoch comes from a consumer, because the epoch is only known after fetching records.
+        # If a commit includes a leader epoch, treat it as a normal consumer commit rather than a reset. A client learns the epoch only by
+        # fetching records.
         if not had_members and any(entry.leader_epoch >= 0 for entry in commit.partitions):
             return []
         last_ms, length = self._series.pop(commit.group_id, (now_ms, 0))

@@ -255,7 +255,8 @@ class GroupCoordinator:
     # --- offsets -------------------------------------------------------------------------------
 
     def commit_offsets(self, commit: OffsetCommit, answer: CommitAnswer) -> None:
-        """Handle an OffsetCommit request. An empty group id is allowed for compatibility with old simple consumers.
+        """Handle an OffsetCommit request. An empty group id is allowed for compatibility with legacy clients that use the simple consumer
+        API.
 
         :raises ApiError: if the member is not allowed to commit.
         """
@@ -301,8 +302,8 @@ class GroupCoordinator:
         :raises ApiError: if this broker is not the group's coordinator, or the member's epoch is not current.
         """
         partition = self._partition_or_raise(group_id)
-        # Offset fetches that require stable offsets or include a member epoch need a fully loaded shard. A partly loaded shard could return
-        # an outdated offset, or fence a valid member.
+        # An offset fetch needs a fully loaded shard if it requires stable offsets or includes a member epoch. A partly loaded shard could
+        # return an outdated offset or fence a valid member.
         needs_all = require_stable or member_epoch >= 0
         shard = self.runtime.active_shard(partition) if needs_all else self.runtime.readable_shard(partition)
         shard.all_groups.validate_fetch(group_id, member_id, member_epoch)

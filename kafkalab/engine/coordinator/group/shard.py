@@ -200,7 +200,8 @@ class GroupShard:
     def _delete(self, groups: Sequence[tuple[Group, str]], records: list[CoordinatorRecord], answer: Callable[[Errors], None]) -> Result:
         """Delete groups by appending their tombstones to ``records``.
 
-        The groups are removed from memory immediately. A member that joins before the tombstones are committed creates a new group.
+        The groups are removed from memory immediately, before their tombstones are committed. If a member joins in the meantime, a new
+        group is created.
 
         :param groups: (group, reason for deletion) pairs.
         :param records: the offset tombstones to write along with the group tombstones.

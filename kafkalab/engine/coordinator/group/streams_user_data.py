@@ -27,7 +27,7 @@ _REPARTITION_ENDINGS: Final = ("-repartition", "-subscription-registration-topic
 
 
 def classic_facts(group_id: str, members: Iterable[tuple[str, bytes, bytes]]) -> StreamsFacts:
-    """Describe a Streams application that uses the classic protocol. An oversized topology is omitted.
+    """Describe a Streams application that uses the classic protocol. The topology is omitted if it is too large.
 
     :param members: the id, subscription and assignment of each member.
     """

@@ -38,8 +38,8 @@ from kafkalab.engine.telemetry.levels import (
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
 LEVELS_PER_TURN_MAX: Final = 250
-"""The maximum number of groups, and of offsets, to report before yielding to the event loop. This matters just after a shard has loaded,
-when every group and offset has to be reported.
+"""The maximum number of groups to report before yielding to the event loop. The same limit applies to offsets. It matters just after a
+shard has loaded, when every group and offset has to be reported.
 """
 
 
@@ -169,7 +169,7 @@ class GroupTelemetry:
         self.touch_group(group_id)
 
     def offsets_reset(self, group_id: str, moves: Iterable[OffsetMove], client_id: str) -> None:
-        """Report any offsets that were reset by a client that is not a group member."""
+        """Report any offset resets made by a client from outside the group."""
         if moves := tuple(moves):
             at_ms = float(self._clock.wall_ms())
             self._sink.emit(OffsetsReset(at_ms=at_ms, node_id=self._node_id, group_id=group_id, moves=moves, client_id=client_id))
@@ -186,8 +186,8 @@ class GroupTelemetry:
                 took_ms=took_ms,
             )
         )
-        # Only the groups need to be marked as changed, because the offsets were marked while the log was replayed. That includes deleted
-        # offsets, in case the previous coordinator never reported their deletion.
+        # Mark only the groups as changed. The offsets were already marked during log replay. Deleted offsets were marked too, in case the
+        # previous coordinator never reported their deletion.
         self._changed_groups.update(self._group_ids())
         if self._changed_groups or self._changed_offsets:
             self._arm()

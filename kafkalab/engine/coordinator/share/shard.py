@@ -43,7 +43,7 @@ _UNREADABLE: Final = RecordValue()
 
 Answer = Callable[[StateAnswer], None]
 StateCommand = Callable[["ShareShard", SharePartitionKey, ShareState], tuple[CoordinatorRecord | None, ShareState]]
-"""An operation on one share partition. Given the share state sent in a request, it returns the record to write and the state to include in
+"""An operation on one share partition. It takes the share state from a request. It returns the record to write and the state to include in
 the response.
 """
 

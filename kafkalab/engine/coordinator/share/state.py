@@ -1,4 +1,6 @@
-"""The persisted state of a share partition, and functions that convert it to and from the messages of the five share coordinator APIs."""
+"""Defines the persisted state of a share partition. Also converts that state to and from the messages used by the five share coordinator
+APIs.
+"""
 
 from __future__ import annotations
 

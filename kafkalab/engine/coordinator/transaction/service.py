@@ -1,7 +1,7 @@
 """A broker's transaction coordinator, which dispatches each request to the right shard.
 
-The hash of a transactional id determines its ``__transaction_state`` partition. The leader of that partition coordinates the id's
-transactions, and sends markers to the leaders of the participating partitions.
+Each transactional id is hashed to a ``__transaction_state`` partition. That partition's leader is the coordinator for the id. It sends
+transaction markers to the leader of every partition in a transaction.
 """
 
 from __future__ import annotations

@@ -3,9 +3,9 @@
 A transactional id's last committed record defines its state. While a new record or the transaction markers are being written, requests for
 that id fail with CONCURRENT_TRANSACTIONS, and the client retries.
 
-AddPartitionsToTxn requests are an exception. They are queued briefly rather than rejected, because they routinely arrive during these
-writes. A producer starts its next transaction as soon as the previous commit or abort is final, and every partition leader that it writes
-to then sends such a request at the same time.
+AddPartitionsToTxn requests are an exception. They routinely arrive during these writes, so they are queued briefly rather than rejected.
+They arrive so early because a producer starts its next transaction as soon as the previous commit or abort is final. All partition leaders
+that the producer writes to then send AddPartitionsToTxn at the same time.
 
 A transaction completes in two phases. First, a prepare record makes the outcome final, even across a coordinator failover. Then markers are
 written to all of the transaction's partitions, and a second record marks the transaction as complete.
@@ -161,7 +161,7 @@ class TransactionShard:
 
         If a transaction is still open, it is aborted first, and the producer must retry the request.
 
-        :param expected: the previous id and epoch of a producer that is recovering from an error.
+        :param expected: the producer's previous id and epoch. A producer sends them when it is recovering from an error.
         :raises ApiError: if the producer itself is fenced or must retry.
         """
         self._reject_if_pending(transactional_id)
@@ -330,8 +330,8 @@ class TransactionShard:
     ) -> Result:
         """Commit or abort a transaction without bumping the producer epoch.
 
-        Without an epoch bump, a retry looks the same as a new request. If no transaction is open, the request is therefore treated as a
-        retry, and succeeds only if it asks for the same outcome as the last transaction.
+        Without an epoch bump, the coordinator cannot tell a retry from a new request. It assumes that a request is a retry if no
+        transaction is open. Such a request succeeds only if its commit or abort decision matches the last transaction.
         """
         value = self._current(transactional_id, producer)
         self._reject_if_pending(transactional_id)

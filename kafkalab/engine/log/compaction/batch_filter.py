@@ -145,7 +145,9 @@ class BatchFilter:
             yield rebuild_with(header, data, selection, horizon)
 
     def _select_by_offset(self, header: BatchHeader, keeps_tombstones: bool, selection: KeptRecords) -> None:
-        """Select the records to retain by offset, without reading their keys. The offset map must cover the whole batch."""
+        """Use offsets to decide which records to retain, so that their keys do not have to be read. The offset map must cover the whole
+        batch.
+        """
         tagged_offsets = self._latest_offsets.between(header.base_offset, header.last_offset)
         if not keeps_tombstones:
             tagged_offsets = [tagged for tagged in tagged_offsets if not tagged & 1]
@@ -179,8 +181,8 @@ class BatchFilter:
                 if offset > latest:
                     chosen.append(number)
                 elif key is None:
-                    # Count records without keys only if they are in the clean section. Those in the dirty section were already counted when
-                    # that section was read.
+                    # Count keyless records only in the clean section. Keyless records in the dirty section were already counted when that
+                    # section was read.
                     self._stats.records_without_key += offset < self._first_dirty_offset
                 else:
                     tagged = self._map.get(short_keys((key,))[0])

@@ -24,8 +24,8 @@ class LogToClean:
     limit: CleanerLimit
     """The reason why the segment at ``first_uncleanable_offset`` cannot be compacted yet."""
     limit_ends_ms: int
-    """When the first uncleanable segment will be old enough to satisfy ``min.compaction.lag.ms``, or -1 if something else prevents it from
-    being compacted.
+    """The time at which the first uncleanable segment will be older than ``min.compaction.lag.ms``. The value is -1 if the segment is
+    uncleanable for a different reason.
     """
     last_stable_offset: int
     clean_bytes: int

@@ -53,7 +53,7 @@ def empty_batch(header: BatchHeader) -> bytes:
 
 
 def with_horizon(chunk: bytes, at: int, header: BatchHeader, horizon: int) -> bytes:
-    """Return a copy of the batch at position ``at`` with its delete horizon set. No records are removed.
+    """Copy the batch at position ``at``, set the delete horizon on the copy, and return it. No records are removed.
 
     :raises ApiError: if the batch is corrupt.
     """

@@ -322,7 +322,9 @@ class LogCleaner:
             self._done(cleaning)
 
     def _throttle(self, moved: int, began_ms: float) -> None:
-        """Pause for long enough that the cleaner exceeds neither its share of the event loop's time nor its I/O rate limit."""
+        """Pause for long enough to keep the cleaner within both of its limits: its share of the event loop's time, and its maximum I/O
+        rate.
+        """
         now_ms = self._clock.now_ms()
         activity = self._seen_activity if self._activity is None else self._activity()
         is_busy, self._seen_activity = activity != self._seen_activity, activity

@@ -51,7 +51,7 @@ class CleanerPace:
         return min(SLICE_BYTES_MAX, bytes_per_second * _PORTION_SECONDS)
 
     def next_pause_ms(self, now_ms: float, *, worked_ms: float, moved_bytes: int, bytes_per_second: float, is_busy: bool) -> float:
-        """Return how long the cleaner should pause after a time slice of work.
+        """Return how long the cleaner should pause before its next time slice.
 
         :param is_busy: whether any client requests were served since the previous slice.
         """

@@ -7,8 +7,8 @@ offsets, sequence numbers and timestamps.
 Empty batches are removed, with two exceptions. A producer's last batch is kept because it holds the producer's sequence number. The last
 batch before the last stable offset is kept so that consumers can reach that offset.
 
-Tombstones and the markers of completed transactions are kept for ``delete.retention.ms`` after the first compaction that processes them.
-This deadline, the delete horizon, is stored in place of the batch's base timestamp (KIP-534).
+Tombstones and the markers of completed transactions are kept for ``delete.retention.ms`` after compaction first processes them. The time at
+which they expire is called the delete horizon. It is stored in the batch's base timestamp field (KIP-534).
 
 A compacted segment replaces the original only after its data and directory entry are synced. Otherwise a power failure could lose both the
 old file and the new file. Compaction is aborted if the log is truncated or segments are deleted in the meantime.
@@ -139,7 +139,8 @@ class Cleaning:
         dirty = segments_between(self.log.inactive_segments(), start, end)
         transactions = CleanedTransactions()
         transactions.add_aborted(self.log.aborted_between(start, end))
-        # A manually requested compaction may have an empty dirty section. It still removes tombstones that are past their delete horizon.
+        # If a compaction was requested manually, the log's dirty section may be empty. The compaction still removes tombstones that are
+        # past their delete horizon.
         self._map.latest_offset = min(start, end) - 1
         for number, segment in enumerate(dirty):
             position = segment.index.lookup(start - segment.base_offset) if start > segment.base_offset else 0
@@ -252,8 +253,8 @@ class Cleaning:
     # --- reading ------------------------------------------------------------------------------------
 
     def _chunks(self, segment: Segment, position: int) -> Iterator[tuple[bytes, list[tuple[int, BatchHeader]], int]]:
-        """Read the segment in chunks. For each chunk, yield the data along with the positions, headers and total size of the complete
-        batches in it.
+        """Read the segment in chunks. For each chunk, yield its data and details about its complete batches: their positions, their headers
+        and their total size.
         """
         size = segment.size
         next_bytes = 0  # the size of the next batch, if its header was included in the previous chunk

@@ -1,6 +1,6 @@
 """Maps each key in the dirty section of a log to its latest offset.
 
-The map's memory usage, including Python object overhead, is limited. Long keys are stored as digests, so that all entries are about the
+The map has a memory limit, which includes Python's per-object overhead. Long keys are stored as digests, so that all entries are about the
 same size.
 
 The map's values are "tagged offsets", which pack an offset and a tombstone flag into one integer: ``2 * offset + is_tombstone``. Tagged
@@ -112,8 +112,8 @@ class RecordStarts:
     """Caches the record positions found in the first compaction pass, so that the second pass does not have to parse the dirty batches
     again.
 
-    The cache may use up to a tenth as much memory as an offset map with ``entries_max`` keys. Small batches and batches that do not fit
-    within this limit are not cached.
+    The cache is limited to 10% of the memory that an offset map with ``entries_max`` keys would use. A batch is not cached if it is small,
+    or if caching it would exceed this limit.
     """
 
     __slots__ = ("_by_offset", "_free_bytes")

@@ -31,9 +31,9 @@ _WINDOWS_DISK_ERRORS: Final = frozenset(
     {15, 19, 21, 23, 25, 26, 27, 29, 30, 31, 39, 53, 55, 59, 64, 112, 433, 483, 1006, 1112, 1117, 1167, 1392, 1393}
 )
 _WINDOWS_TEMPORARY: Final = frozenset({4, 5, 32, 33, 145, 170, 303, 1224, 1450})
-"""Windows error codes for transient failures: too many open files, access denied (also returned for a file pending deletion), sharing
-violation, lock violation, directory not empty (because it contains a file pending deletion), busy, delete pending, file mapped by another
-process, and out of resources.
+"""Windows error codes for transient failures: too many open files, access denied, sharing violation, lock violation, directory not empty,
+busy, delete pending, file mapped by another process, and out of resources. "Access denied" and "directory not empty" are included because a
+file that is pending deletion can cause them.
 """
 
 

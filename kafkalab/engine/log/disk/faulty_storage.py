@@ -24,7 +24,7 @@ from kafkalab.engine.log.disk.storage import Background, DataFile, Done, FileSto
 
 
 class FaultyFile(OpenableFile):
-    """A data file that checks for injected faults on open and tracks how many bytes have been synced."""
+    """A data file that tracks how many of its bytes have been synced. Opening the file checks for injected faults."""
 
     __slots__ = ("_faulty",)
 

@@ -22,7 +22,8 @@ class FileHolder(Protocol):
 
 
 class OpenFilesBudget:
-    """An open file limit shared by the storage instances of all nodes. Each node runs in its own thread.
+    """A limit on the number of open files. It is shared by all nodes' storage instances, so it is accessed from several threads (one per
+    node).
 
     No lock is needed, because each storage instance updates only its own count and a slightly inaccurate total is harmless.
     """
@@ -53,8 +54,8 @@ class OpenFilesBudget:
     def is_spent(self, holder: FileHolder) -> bool:
         """Whether a storage instance must close a file before it opens another.
 
-        Half of the open file limit is divided evenly among the storage instances as a guaranteed minimum. This lets a node keep some files
-        open even if other nodes reached the limit while it was stopped or idle.
+        Each storage instance is guaranteed a minimum number of open files: half the limit, divided by the number of instances. A node can
+        therefore open some files even if other nodes used up the limit while it was stopped or idle.
         """
         holders = tuple(self._holders)
         share = self._files_max // (2 * max(1, len(holders)))

@@ -267,8 +267,8 @@ class _Sync:
         self._earlier_error: OSError | None = None
 
     def note_earlier_error(self, error: OSError | None) -> None:
-        """Save the error, if any, from one step of this sync. A sync runs in several steps when there are not enough file descriptors to
-        open all its files at once.
+        """Save the error, if any, from one step of this sync. A sync is split into steps if there are too few file descriptors to open all
+        the files at the same time.
         """
         self._earlier_error = error
 
@@ -296,8 +296,8 @@ class FileStorage:
         self._background = background
         self._wait = wait
         self._budget = open_files or OpenFilesBudget()
-        # The open files, in the order in which they are closed to free descriptors. A recently used file gets a second chance: it is moved
-        # to the end instead of being closed.
+        # The open files. When file descriptors must be freed, files are closed in this order. A recently used file is moved to the end
+        # instead of being closed (second-chance eviction).
         self._open_files: deque[OpenableFile] = deque()
         # _syncing_count is the number of file descriptors held by running syncs. _to_sync queues the syncs that are waiting for a free
         # descriptor.

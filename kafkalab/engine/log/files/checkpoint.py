@@ -48,8 +48,8 @@ class OffsetsFile:
         self._storage = storage
         self.path: Final = path
         self._failed = failed
-        # The offsets that are on disk (_current), being written (_writing) and queued (_next). The two lists below hold the completion
-        # callbacks for the write in progress and for the queued write.
+        # _current holds the offsets that are on disk, _writing holds those being written, and _next holds those queued for the next write.
+        # _written and _next_written hold the completion callbacks for the current and the next write.
         self._current: Mapping[TopicPartition, int] = {}
         self._was_written = False
         self._writing: Mapping[TopicPartition, int] | None = None

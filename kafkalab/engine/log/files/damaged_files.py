@@ -1,4 +1,4 @@
-"""When recovery truncates a log, this module saves the removed bytes in ``.damaged`` files in the log's directory.
+"""Saves the bytes that recovery truncates from a log. They are written to ``.damaged`` files in the log's directory.
 
 KafkaLab and Apache Kafka both ignore these files during loading, compaction and retention.
 """

@@ -18,7 +18,7 @@ STRAY_SUFFIX: Final = "-stray"
 NAME_LENGTH_MAX: Final = 255
 """The maximum file name length on common file systems."""
 
-# Unrelated directories may have similar names, so these patterns match only names that a broker generates.
+# These patterns match only the names that a broker generates. They have to be strict, because unrelated directories may have similar names.
 _DELETED: Final = re.compile(r".+-\d+\.[0-9a-f]{32}-delete")
 _FUTURE: Final = re.compile(r"(?P<partition>.+-\d+)\.[0-9a-f]{32}-future")
 _NO_TOPIC_ID: Final = uuid.UUID(int=0)

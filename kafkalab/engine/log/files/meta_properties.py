@@ -42,8 +42,8 @@ class MetaProperties:
     ) -> Self:
         """Read a ``meta.properties`` file.
 
-        :param make_id: generates a directory id if the file does not contain one, as in versions before Kafka 3.7. If omitted, the file
-            must contain a directory id.
+        :param make_id: generates a directory id if the file does not contain one, which is the case for files written before Kafka 3.7. If
+            this argument is omitted, the file must contain a directory id.
         :param any_version: also accept version 0 files.
         :raises StorageError: if the file is unreadable or invalid. The message includes the file name and the cause.
         """

@@ -1,4 +1,4 @@
-"""Distinguishes Kafka's files from unrelated files that a user has placed in a log directory or partition directory."""
+"""Distinguishes Kafka's own files from any other files in a log directory or partition directory, such as files that a user put there."""
 
 from __future__ import annotations
 

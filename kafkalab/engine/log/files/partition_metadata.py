@@ -42,7 +42,7 @@ class TopicIdFile:
     id.
 
     :param topic_id: the expected topic id, which is written if the log has no id yet. If None, any stored id is accepted.
-    :raises StorageError: if the log belongs to another topic, or the file is corrupt and the log contains records.
+    :raises StorageError: if the log belongs to another topic. Also raised if the file is corrupt, unless the log is empty.
     :raises OSError: if the disk fails.
     """
 
@@ -109,7 +109,8 @@ class TopicIdFile:
         try:
             return read_topic_id(self._storage, self._path)
         except StorageError as error:
-            # The file is synced before the first record is written, so an incomplete file is acceptable only if the log is empty.
+            # A power failure can leave the file incomplete only if the log is empty, because the file is synced before the first record is
+            # written. If the log has records, the file is corrupt.
             names = self._storage.list_dir(self._directory)
             if any(name.endswith(LOG_SUFFIX) and self._storage.size(self._directory / name) for name in names):
                 text = translatable(

@@ -131,8 +131,8 @@ class LogCheckpoints:
             self._file(directory, HIGH_WATERMARK_FILE).write(own)
 
     def correct(self, log: Log) -> None:
-        """Rewrite any checkpoint file that contains an offset that is too high for this log. This can happen after a truncation, or when a
-        new log reuses a deleted log's name.
+        """Rewrite any checkpoint file in which this log's offset is too high. A checkpointed offset can be too high after a truncation, or
+        when a new log reuses a deleted log's name.
         """
         if self._file(log.log_dir, RECOVERY_POINT_FILE).highest(log.topic_partition) > log.recovery_point:
             self._gate.shut(log)
@@ -167,5 +167,5 @@ class LogCheckpoints:
         if is_temporary(error):
             _log.warning("%s", why)
         else:
-            # Fail the whole log directory, because its logs cannot be recovered without the checkpoint files.
+            # Mark the whole log directory as failed, because its logs cannot be recovered without the checkpoint files.
             self._failed(path.parent, why)

@@ -27,8 +27,8 @@ class LogEvents:
         return {"at_ms": self._clock.wall_ms(), "node_id": self._node_id, "topic": tp.topic, "partition": tp.partition}
 
     def recovered(self, log: Log, missing_offsets: int = 0) -> None:
-        """Emit an event for a log that was recovered after an unclean shutdown, or whose end offset is below its checkpointed recovery
-        point.
+        """Emit a recovery event for a log. This is done after an unclean shutdown, or if the log end offset is below the checkpointed
+        recovery point.
         """
         about = self._common_fields(log.topic_partition)
         kept = tuple(map(str, log.recovery_kept_files))

@@ -1,7 +1,8 @@
 """Takes logs and log directories offline after I/O errors.
 
 :mod:`kafkalab.engine.log.disk.disk_errors` decides whether an error affects the whole directory. An error can occur in the middle of an
-append or fetch, when the log cannot safely be closed. Replicas are notified and logs are closed on the next event loop iteration instead.
+append or fetch, when the log cannot safely be closed. Notifying the replicas and closing the logs is therefore deferred to the next event
+loop iteration.
 """
 
 from __future__ import annotations

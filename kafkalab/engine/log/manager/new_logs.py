@@ -1,9 +1,9 @@
 """Syncs new logs to disk. A partition's topic id must be on disk before its first record, so appends to a new log are blocked until the
 sync completes.
 
-A broker that is assigned a thousand replicas has thousands of files and directory entries to sync. Worker threads sync a few logs at a
-time, giving priority to logs with pending appends. Syncing the parent log directory once is enough to persist the directory entries for
-many new logs.
+If a broker is assigned a thousand replicas, it must sync thousands of files and directory entries. Worker threads therefore sync a few logs
+at a time, starting with logs that have pending appends. A single sync of the parent log directory persists the directory entries of many
+new logs.
 """
 
 from __future__ import annotations
@@ -61,8 +61,8 @@ class NewLogs:
         self._start_syncs()
 
     def sync_directory_entry(self, log: Log) -> None:
-        """Sync the parent directory of a new or renamed log, so that the log's directory entry is durable. One sync covers all logs that
-        were created or renamed before it started.
+        """Sync the parent directory of a new or renamed log, so that the log's directory entry is durable. A single sync covers every log
+        that was created or renamed before the sync started.
         """
         if log.log_dir in self._awaiting_dir_sync:
             self._awaiting_dir_sync[log.log_dir].append(log)

@@ -77,7 +77,9 @@ class LogFlusher:
         files can be lost in a power failure.
         """
         self.directory_unsynced = True
-        """Whether the parent directory still needs to be synced. Until then, the partition directory could be lost in a power failure."""
+        """Whether the parent directory still needs to be synced. Until it is synced, the partition directory could be lost in a power
+        failure.
+        """
         self.truncations = 0
         """The number of times the log has been truncated. If the log is truncated during a sync, its segments are not marked as synced."""
         self._log = log

@@ -53,7 +53,7 @@ class LogFiles:
         """The offset that will be assigned to the next appended record."""
         self.producer_state = loaded.producer_state
         self.recovered = loaded.recovered
-        """Whether recovery ran when the log was opened, because the last shutdown was unclean."""
+        """True if the last shutdown was unclean and the log was therefore recovered when it was opened."""
         self.recovery_truncated_bytes = loaded.truncated_bytes
         """The number of bytes that recovery truncated from the end of the log."""
         self.recovery_kept_files = loaded.kept_files

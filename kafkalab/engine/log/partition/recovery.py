@@ -112,8 +112,8 @@ def load_log(
     :raises UnreadableLog: if recovery finds records in an unsupported message format.
     """
     if not clean and compacted_to is not None and any(name.endswith(_COMPACTION_SUFFIXES) for name in storage.list_dir(directory)):
-        # A compaction was interrupted and may have progressed past the checkpointed offset, so it is not known how much of the log has been
-        # compacted.
+        # A compaction was interrupted, and it may have progressed past the checkpointed offset. It is therefore unknown how much of the log
+        # has been compacted.
         compacted_to = None
     loaded = LoadedLog(storage, directory)
     segments = loaded.segments
@@ -143,8 +143,8 @@ def load_log(
 
 @contextlib.contextmanager
 def _closing_on_error(segments: list[Segment]) -> Iterator[None]:
-    """Close the segment files if loading fails. The broker keeps running, so the files would otherwise stay open. Windows cannot move or
-    delete open files.
+    """Close the segment files if loading fails. The broker keeps running after the failure, so the files would otherwise stay open and
+    could not be moved or deleted on Windows.
     """
     try:
         yield
@@ -244,8 +244,8 @@ def _first_corrupt(segments: list[Segment], config: LogConfig) -> int | None:
             try:
                 segment.rebuild_indexes(config.index_interval_bytes)
             except ApiError:
-                # The index rebuild stopped at the corrupt batch and left the segment size at that position. Restore the original size, or
-                # recovery would not see the corrupt batch.
+                # When the index rebuild reached the corrupt batch, it stopped and set the segment size to that batch's position. Restore
+                # the original size, so that recovery can detect the corrupt batch.
                 segment.size = size
                 return number
             check_entry_format(segment, segment.size, size)
@@ -294,8 +294,9 @@ def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point
 def _may_leave_gap(before: Segment, after: Segment, compacted_to: int | None) -> bool:
     """Whether the offset gap between two segments could be the result of compaction.
 
-    Compaction on the leader can also leave a gap in a follower's log. If the leader removed a very large range of offsets, the next offset
-    is too far from the base offset to be stored in the active segment's index. The follower then starts a new segment at that offset.
+    Compaction on the leader can also leave a gap in a follower's log. A segment's index stores offsets relative to the segment's base
+    offset. If the leader removed a very large range of offsets, the next offset no longer fits in that index. The follower then starts a
+    new segment at that offset.
     """
     return compacted_to is None or before.base_offset < compacted_to or after.base_offset - before.base_offset > RELATIVE_OFFSET_MAX
 
@@ -324,8 +325,8 @@ def _recover_segment(segment: Segment, epochs: LeaderEpochs, config: LogConfig, 
                 started = True
             if header.base_offset < expected or header.magic != MAGIC:
                 break
-            # Batches below the recovery point were synced, so skip validation unless a negative offset delta shows that the header is
-            # corrupt.
+            # Batches below the recovery point were synced to disk and normally need no validation. The exception is a batch with a negative
+            # offset delta, which indicates a corrupt header.
             if header.last_offset >= recovery_point or header.last_offset_delta < 0:
                 validate(data, 0, header)
             if header.producer_id > NO_PRODUCER_ID:

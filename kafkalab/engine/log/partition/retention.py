@@ -25,8 +25,8 @@ class Cause(StrEnum):
 
 
 class Expired(NamedTuple):
-    """A reason for deleting segments, such as ``retention.ms``, and the number of consecutive segments that it applies to. The count
-    excludes older segments that are already being deleted for another reason.
+    """A run of consecutive segments to delete: the number of segments and the reason, such as ``retention.ms``. The number excludes older
+    segments that are already being deleted for another reason.
     """
 
     segments: int
@@ -36,8 +36,8 @@ class Expired(NamedTuple):
 def expired_segments(
     segments: Sequence[Segment], config: LogConfig, *, log_start_offset: int, log_end_offset: int, high_watermark: int, wall_ms: int
 ) -> list[Expired]:
-    """Check the log start offset, ``retention.bytes`` and ``retention.ms``, in that order. Return the number of segments to delete for each
-    reason.
+    """Return the number of segments to delete for each reason. The reasons are checked in this order: the log start offset,
+    ``retention.bytes``, then ``retention.ms``.
     """
     found: list[Expired] = []
     at = 0
@@ -49,7 +49,7 @@ def expired_segments(
             is_last = at + 1 == len(segments)
             segment = segments[at]
             end_offset = log_end_offset if is_last else segments[at + 1].base_offset
-            # Keep an empty active segment, since the log would have to recreate it immediately.
+            # Do not delete an empty active segment, because the log would have to recreate it immediately.
             if end_offset > high_watermark or (is_last and not segment.size) or not is_expired(at, segment):
                 break
             at += 1

@@ -1,13 +1,13 @@
 """Completes or rolls back a compaction that was interrupted by a crash, as Kafka does.
 
-A compacted segment's files are written with the suffix ``.cleaned``. Once complete, they are renamed to ``.swap``, the replaced segments
-are renamed to ``.deleted``, and finally the ``.swap`` suffix is removed. At the next startup:
+Compaction writes the new segment's files with the suffix ``.cleaned``, and renames them to ``.swap`` once they are complete. It then
+renames the old segments to ``.deleted``, and finally removes the ``.swap`` suffix. At the next startup:
 
-- ``.cleaned`` files may be incomplete and are removed. The ``.swap`` files of that segment and all later segments are also removed, since
-  the segments that they would replace still exist.
+- A ``.cleaned`` file may be incomplete, so it is removed. The ``.swap`` files for the same segment and all later segments are removed too.
+  This is safe because the original segments still exist.
 - Any other ``.log.swap`` file was fully written. The swap cannot be rolled back, because some of the original segments may already have
   been deleted. Instead, the compacted segment replaces the remaining original segments.
-- A ``.swap`` index with no matching ``.log.swap`` file belongs to a segment whose log file has already been given its final name.
+- If a ``.swap`` index has no matching ``.log.swap`` file, the segment's log file has already been renamed to its final name.
 """
 
 from __future__ import annotations

@@ -161,8 +161,8 @@ class ProducerState:
         """Start verifying that this partition belongs to the producer's transaction. The transaction coordinator must confirm this before
         the first batch is appended.
 
-        Return an object that tracks the verification and is shared by all requests that arrive before the first append. Return None if the
-        transaction has already written to this log.
+        Return an object that tracks the verification. All requests that arrive before the first append share this object. Return None if
+        the transaction has already written to this log.
         """
         entry = self.entries.get(producer_id)
         if entry is not None and epoch == entry.epoch and entry.transaction_first_offset >= 0:
@@ -297,8 +297,8 @@ class ProducerState:
             entry.coordinator_epoch = coordinator_epoch
             entry.transaction_first_offset = transaction_first_offset
             entry.last_timestamp = timestamp
-            # Check the offset, not the sequence number, to find out whether the snapshot includes a batch for this producer. Transactional
-            # offset commits have no sequence number.
+            # Use the offset to determine whether the snapshot includes a batch for this producer. The sequence number cannot be used for
+            # this, because transactional offset commits do not have one.
             if last_offset >= 0:
                 first_sequence = (last_sequence - delta) & SEQUENCE_MAX
                 entry.batches.append(BatchMetadata(first_sequence, last_sequence, last_offset - delta, last_offset, timestamp))

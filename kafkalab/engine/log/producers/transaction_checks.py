@@ -36,8 +36,8 @@ class Verification:
         self.started_ms = started_ms
 
     def requested_again(self, epoch: int, first_sequence: int) -> None:
-        """Update the producer epoch and lowest sequence number when the producer sends another batch. Called only until the transaction's
-        first batch has been appended.
+        """Update the producer epoch and the lowest sequence number when the producer sends another batch. This method is no longer called
+        once the transaction's first batch has been appended.
         """
         if epoch > self.epoch:
             self.epoch, self.first_sequence = epoch, first_sequence

@@ -317,7 +317,7 @@ class Segment:
     def upper_bound(self, position: int) -> int | None:
         """Return an exclusive upper bound for the offsets in all batches that start before ``position``. This does not read the log file.
 
-        Return None if no bound is known that is tighter than the end of the segment.
+        Return None if the only known bound is the end of the segment.
         """
         starts = self._starts
         if starts and position >= starts[0]:
@@ -522,8 +522,8 @@ class Segment:
         files = [self.file] if self.unsynced else []
         suffixes = [INDEX_SUFFIX, TIME_INDEX_SUFFIX] if self.indexes_unsynced else []
         if self._transactions_unsynced:
-            # The transaction index must be synced. Unlike the other indexes, it is not rebuilt if it is missing at startup, because a
-            # missing file means that no transaction was aborted.
+            # The transaction index must be synced. The other indexes are rebuilt at startup if they are missing, but a missing transaction
+            # index is taken to mean that no transaction was aborted.
             suffixes.append(TRANSACTION_INDEX_SUFFIX)
         return files + [self._storage.open(str(self.path(suffix))) for suffix in suffixes]
 

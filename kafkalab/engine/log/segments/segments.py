@@ -1,6 +1,7 @@
 """Manages a log's segments: lookups by offset and timestamp, rolling, truncation, replacement and deletion.
 
-Indexes are kept in memory for only a few recently searched inactive segments, so memory usage does not grow with the size of the log.
+Only a few inactive segments keep their indexes in memory: the ones that were searched most recently. As a result, memory usage does not
+grow with the size of the log.
 """
 
 from __future__ import annotations
@@ -171,7 +172,9 @@ class LogSegments(list[Segment]):
         return segment, start
 
     def _upper_bound(self, offset: int, size: int, log_end_offset: int) -> int:
-        """Return an exclusive upper bound for the offsets in the ``size`` bytes of records starting at ``offset``."""
+        """Return an exclusive upper bound on the offsets that a read can return, if the read starts at ``offset`` and covers ``size``
+        bytes.
+        """
         segment, start = self.position_of(offset)
         number = self.number_of(segment.base_offset)
         bound = segment.upper_bound(start + size)
@@ -277,7 +280,7 @@ class LogSegments(list[Segment]):
             segment.close()
 
     def abandon(self) -> None:
-        """Close the files. The files of deleted segments are removed at the next startup."""
+        """Close the segment files. Any files left over from deleted segments are removed at the next startup."""
         self._deleted.close()
         self.close_files()
 

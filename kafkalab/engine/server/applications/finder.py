@@ -32,7 +32,9 @@ class ProcessFinder:
         """The processes that connected most recently, newest first."""
 
     def preload(self) -> None:
-        """Import psutil in the background. Otherwise, a short-lived first client could exit during the import."""
+        """Import psutil ahead of time on the background thread. If it were imported on the first lookup, a short-lived client could exit
+        before its process was identified.
+        """
         if not self._is_loaded:
             self._start()
 
@@ -61,8 +63,7 @@ class ProcessFinder:
             try:
                 identities = self._identify({client for client, _ in batch})
             except Exception:
-                # Keep serving the clients even though the process lookup failed. They are identified by fallback names instead of process
-                # names.
+                # If the process lookup fails, serve the clients anyway. Their process names are unknown, so they get fallback names.
                 log.exception("could not look up the processes of %d connections", len(batch))
                 identities = {}
             self._is_loaded = True

@@ -28,11 +28,11 @@ from kafkalab.engine.telemetry.identity import (
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
 LOOKUP_TIMEOUT_S: Final = 7.0
-"""The timeout for looking up a client's process. It allows for an overloaded machine, but stays below the 10 seconds that most clients
-allow for connection setup.
+"""The timeout for looking up a client's process. It is long enough for an overloaded machine, but shorter than the 10-second connection
+setup timeout that most clients use.
 """
 FIRST_BYTES_MAX: Final = 4_096
-"""How many bytes to read from the start of the first request to get the client id and software name."""
+"""The number of bytes to read from a connection's first request in order to find the client id and software name."""
 LOCAL_INSTANCE: Final = "127.0.0.1"
 """The instance name for a local client whose process is unknown. A constant is used instead of the IP address, because the same client may
 connect over both IPv4 and IPv6.
@@ -80,7 +80,7 @@ class Identification:
         self._is_own = is_node or self._client_id.startswith(OWN_CLIENT_PREFIXES) or is_built_in(self._software_name)
 
     def look_up(self, on_done: Callable[[], None]) -> bool:
-        """Start the process lookup if the connection needs one, and return whether it was started."""
+        """Start looking up the client process that owns this connection, if necessary. Return whether a lookup was started."""
         finder, self._finder = self._finder, None
         if finder is None or self._is_own or self._client is None or not self._client.is_local:
             return False

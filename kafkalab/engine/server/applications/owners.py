@@ -58,8 +58,8 @@ def search_system_table(sockets: Collection[ClientSocket]) -> dict[ClientSocket,
 def search_within_budget(sockets: Collection[ClientSocket], budget: TimeBudget) -> dict[ClientSocket, int]:
     """Search the system-wide connection table, unless recent lookups have used up the time budget.
 
-    On Windows, psutil holds the GIL while it reads the table. Under Wine, this takes a second for 200 sockets. Without a limit, the stalled
-    nodes would cause clients to reconnect, which would trigger more lookups.
+    The budget is needed on Windows, where psutil holds the GIL while it reads the table and thereby stalls the nodes. Under Wine, reading
+    200 sockets takes a second. Long stalls would make clients reconnect, and each new connection would trigger another lookup.
     """
     if budget.remaining_s <= 0:
         return {}
@@ -89,16 +89,17 @@ def _matching(entries: Sequence[Any], sockets: Collection[ClientSocket]) -> Iter
 def _candidates(known_pids: Sequence[int]) -> Iterator[int]:
     """Yield the pids to search: first ``known_pids``, then all other pids in descending order.
 
-    A new client has usually just started, so its pid is likely to be high.
+    A new connection usually comes from a process that has just started, and such a process is likely to have a high pid.
     """
-    # Search the current process last among the known pids. It is the slowest to search, because it holds the nodes' open files and sockets.
+    # If the current process is in known_pids, move it to the end of that list. It is the slowest to search, because it holds the nodes'
+    # open files and sockets.
     yield from sorted(known_pids, key=lambda pid: pid == os.getpid())
     yield from (pid for pid in reversed(psutil.pids()) if pid not in known_pids)
 
 
 if sys.platform == "linux":
-    # For every lookup, psutil parses all of /proc/net/tcp, which can hold tens of thousands of TIME_WAIT entries. The sock_diag(7)
-    # interface returns a single socket in constant time.
+    # Prefer the sock_diag(7) interface, which looks up a single socket in constant time. psutil parses all of /proc/net/tcp for every
+    # lookup, and that file can hold tens of thousands of TIME_WAIT entries.
     _NETLINK_SOCK_DIAG: Final = 4
     _SOCK_DIAG_BY_FAMILY: Final = 20
     _NLM_F_REQUEST: Final = 1

@@ -1,7 +1,7 @@
 """Derives a recognizable name for a process, such as ``billing.py``, ``OrderApplication`` or ``node server.js``.
 
-Command lines can contain passwords and source code. To avoid exposing them, only the argument that specifies the program to run is used. If
-that argument cannot be determined, the process is named after its runtime.
+Command lines can contain passwords and source code. To avoid exposing them, the name is derived from a single argument: the one that
+identifies the program. If that argument cannot be found, the process is named after its runtime.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ _SCRIPT_RUNNERS: Final = frozenset({"tsx", "ts-node", "ts-node-esm", "vite-node"
 def process_name(executable: str, command_line: Sequence[str], directory: str) -> str:
     """Return the application name for a process, or an empty string if the process is a proxy for other applications.
 
-    :param directory: the working directory, which distinguishes projects whose entry points have a generic name.
+    :param directory: the working directory. It is used to tell projects apart when the entry point has a generic name.
     """
     program = _file_name(executable)
     if _PROXY.fullmatch(program.lower()):
@@ -130,8 +130,8 @@ def _java_name(arguments: Sequence[str], directory: str) -> str:
             next(words, "")
         elif word.startswith("--module=") or not word.startswith("-"):
             main = AnyPath(word.removeprefix("--module=")).name
-            # If the main class is specified in a Java @argfile, this value is just an argument to the application, so it must not be used
-            # as the process name.
+            # A Java @argfile may already specify the main class. This word would then be an argument to the application, so use it as the
+            # process name only if it looks like a jar or a qualified class name.
             if has_argument_file and not (main.endswith(".jar") or _QUALIFIED_CLASS.fullmatch(main)):
                 break
             return _java_main_name(main, directory)
@@ -150,8 +150,8 @@ def _java_main_name(main: str, directory: str) -> str:
 
 
 def _script_name(arguments: Sequence[str], directory: str) -> str:
-    """Find the script name in a command line. This is used for runtimes such as Node.js, which have too many options to parse
-    individually.
+    """Guess which argument in a command line is the script name. Runtimes such as Node.js have too many options for their command lines to
+    be parsed exactly.
     """
     words = iter(arguments)
     may_be_value = False

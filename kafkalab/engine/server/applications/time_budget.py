@@ -1,4 +1,4 @@
-"""Limits the time spent on process lookups, on systems where a lookup blocks all other threads."""
+"""Limits the time spent finding the process that owns a client connection. On some systems, such a lookup blocks all other threads."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Final
 
 BURST_S: Final = 3.0
 REFILL_RATE: Final = 0.1
-"""The fraction of the time that lookups may use after the initial burst."""
+"""The fraction of elapsed time that may be spent on lookups once the initial budget (``BURST_S``) is used up."""
 
 
 class TimeBudget:

@@ -135,8 +135,8 @@ class SecuredConnection(ServerConnection):
         else:
             self.authenticated()
             return
-        # Close the connection immediately, without any delay from link faults. Otherwise, requests that arrived together with the handshake
-        # could run as ANONYMOUS.
+        # Close the connection immediately, bypassing any injected network delay. Otherwise, requests that arrived together with the
+        # handshake could run as ANONYMOUS.
         self.tls.close()
 
     def _tls_failed(self, error: ssl.SSLError | None) -> None:

@@ -57,7 +57,7 @@ class PeerSecurity:
 class _SecuredPeerConnection(PeerConnection):
     """A connection to another node that queues requests until authentication is complete.
 
-    Requests can time out while they are queued, so their timeouts also limit how long authentication can take.
+    Authentication needs no separate timeout, because requests can time out while they are queued.
     """
 
     def __init__(self, network: NodeNetwork, node_id: int, address: Address, security: PeerSecurity) -> None:

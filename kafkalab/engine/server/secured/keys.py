@@ -61,7 +61,7 @@ class ListenerKeys:
 def _try_handshake(client: ssl.SSLContext, server: ssl.SSLContext) -> None:
     """Run an in-memory TLS handshake to check that the node trusts its own certificate. Kafka performs the same check.
 
-    If the certificate is not trusted, connections between nodes would fail. The host name is not verified.
+    An untrusted certificate would make connections between nodes fail. This check does not verify the host name.
     """
     there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
     checks_host, client.check_hostname = client.check_hostname, False

@@ -134,7 +134,7 @@ class NodeSecurity:
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Reload the key stores and trust stores after a config update, even if no value changed.
 
-        As in Kafka, users can reload a replaced file by setting the store location to the same path again.
+        This matches Kafka: after replacing a store file, a user can trigger a reload by setting the location config to the same path again.
         """
         node_id = self._context.spec.node_id
         if any(resource.type == CONFIG_BROKER and resource.name == str(node_id) for resource in delta.changed_configs):

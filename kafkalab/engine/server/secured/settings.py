@@ -61,7 +61,7 @@ class ListenerSettings:
     def check_change_from(self, old: BrokerConfig) -> None:
         """Reject dynamic changes to security configs other than the key store and trust store.
 
-        Otherwise a password could appear to have changed while the old password still works.
+        If such changes were accepted, a password change could appear to succeed even though the old password still worked.
         """
         for key, value in self._config.dynamic.items():
             definition = find_definition(key) if key.startswith(self._prefix) else BROKER_CONFIGS.get(key)
@@ -94,7 +94,7 @@ class ListenerSettings:
     def login_options(self, mechanism: str) -> tuple[Mapping[str, str], str]:
         """Return a mechanism's login module options, together with the config key or JAAS file that defines the options.
 
-        If no options are defined, the returned key is the config that the user needs to set.
+        If no options are defined, return the config key that the user should set in order to define them.
         """
         key = f"{self._prefix}{mechanism.lower()}.{JAAS_CONFIG}"
         if text := self._config.overrides.get(key, "").strip():

@@ -1,8 +1,8 @@
 """A TLS layer between a socket transport and a protocol.
 
 The event loop's built-in TLS support does not expose a connection until its handshake succeeds, and it discards the reason for a failed
-handshake. This layer instead attaches the protocol to a transport before the handshake starts. As a result, enforcing connection limits,
-killing a node and injecting link faults all work the same way with and without TLS.
+handshake. This layer instead attaches the protocol to a transport before the handshake starts. Connection limits and link faults therefore
+work the same way with and without TLS, and so does killing a node.
 """
 
 from __future__ import annotations
@@ -23,12 +23,14 @@ _HANDSHAKE_RECORD: Final = b"\x16"
 _ALERT: Final = bytes.fromhex("15030300020250")
 """The fatal TLS alert that is sent when a client sends plaintext to a TLS port.
 
-Kafka also sends an alert, which lets clients detect that the port uses TLS. The alert is sent explicitly because OpenSSL may not send one.
+The alert lets the client detect that the port uses TLS. Kafka sends one too. OpenSSL does not always send an alert, so this module sends it
+explicitly.
 """
 
 
 class TlsLayer(asyncio.Transport, asyncio.Protocol):
-    """Adds TLS to a connection. This object acts as the protocol for the socket transport and as the transport for ``protocol``.
+    """Adds TLS to a connection. This object sits between the socket transport and ``protocol``. The socket transport sees it as a protocol,
+    and ``protocol`` sees it as a transport.
 
     :param on_failed: called with the OpenSSL error, or with None if the peer disconnected during the handshake. The callback must close the
         connection.
@@ -178,8 +180,8 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
 
     def get_extra_info(self, name: str, default: Any = None) -> Any:
         if name == "socket" and self._is_over:
-            # Do not expose the socket after TLS shutdown. Sending close_notify to a client that has already closed its socket causes a
-            # socket error, which must not be mistaken for a lost response.
+            # Hide the socket after TLS shutdown, so that callers cannot check it for errors. If the client has already disconnected,
+            # sending close_notify causes a socket error. A caller would mistake that error for a lost response.
             return default
         # Expose "sslcontext", which the sendfile code uses to detect TLS. Otherwise, sendfile would write unencrypted data directly to the
         # socket.

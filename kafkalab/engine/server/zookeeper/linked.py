@@ -12,8 +12,8 @@ from kafkalab.engine.server.faulty_links import NodeLinks
 class LinkedConnection(asyncio.Protocol):
     """A connection that supports link faults. Implements :class:`~kafkalab.engine.server.faulty_links.Subject`.
 
-    :param party: the id of the remote node for an outbound connection. An inbound connection passes None, overrides :meth:`party_of`, and
-        calls :meth:`learn_party` with the data that it receives.
+    :param party: the id of the remote node, if the connection is outbound. For an inbound connection, pass None. The subclass must then
+        override :meth:`party_of` and pass the received data to :meth:`learn_party`.
     """
 
     def __init__(self, links: NodeLinks, party: int | None = None) -> None:
@@ -47,8 +47,8 @@ class LinkedConnection(asyncio.Protocol):
         self.transport = None
 
     def write(self, data: bytes) -> None:
-        # connection_lost is not called until one loop iteration after the transport starts closing. A write during that interval raises an
-        # exception in winloop.
+        # Also check is_closing(), because connection_lost is not called until the next loop iteration. With winloop, writing to a closing
+        # transport raises an exception.
         if self.transport is not None and not self.transport.is_closing():
             self.transport.write(data)
 

@@ -260,8 +260,8 @@ class ZooKeeperMembership:
     def leave(self, done: Callable[[], None]) -> None:
         """Close the broker's ZooKeeper session.
 
-        If the session were left open, the controller would have to wait for it to expire. The same wait would delay this broker's next
-        startup.
+        If the session were left open, the controller would have to wait for it to expire. This broker would also have to wait for the
+        session to expire the next time it starts.
         """
 
         def left() -> None:

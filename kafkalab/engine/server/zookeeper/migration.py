@@ -1,4 +1,6 @@
-"""Wires up the ZooKeeper migration components: the driver on a controller, and quorum heartbeats on a broker."""
+"""Sets up the components for a ZooKeeper migration. A controller runs the migration driver, and a broker sends heartbeats to the KRaft
+quorum.
+"""
 
 from __future__ import annotations
 
@@ -120,8 +122,8 @@ class MigratingMembership(ZooKeeperMembership):
     def _halt_if_directory_failed(self) -> None:
         """Terminate the broker if a log directory fails during the migration, as Kafka does.
 
-        The KRaft quorum does not know which replicas were in that directory. If the broker kept running, it would remain the leader of
-        those partitions.
+        The KRaft quorum does not know which replicas were in the failed directory, so it cannot elect new leaders for them. If the broker
+        kept running, it would remain the leader of those partitions.
         """
         if self._logs.directories.failures:
             self._context.fail(

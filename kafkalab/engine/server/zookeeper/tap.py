@@ -128,8 +128,8 @@ class ZkTap:
         waiting = [row for _, row in self._waiting]
         if self._closing is None:
             going[TROUBLE_KIND, Delivery.WAITING, ClosingCause.NONE] += waiting[:WAITING_SHOWN_MAX]
-            # A killed process cannot report that its connections closed, so send the "connection closed" entry to the capture buffer in
-            # advance.
+            # Send a provisional "connection closed" entry to the capture buffer now. If this process is killed, it will have no chance to
+            # report the close.
             going[CONNECTION_KIND, Delivery.NOT_EXPECTED, ClosingCause.NONE].append(self._closing_row(""))
         else:
             cause, closing = self._closing
@@ -145,7 +145,8 @@ class ZkTap:
     def _row(self, api_key: int, frame: bytes, arrived_ms: float) -> PackedRow:
         """Create the entry for a captured request that has no response yet.
 
-        A watch event has no request. In that case, ``frame`` is the event and is used only to extract the znode path.
+        A watch event has no corresponding request. For a watch event, ``frame`` holds the event itself and is used only to extract the
+        znode path.
         """
         is_event, now_ms = api_key == ZOOKEEPER_EVENT, _now_ms()
         kept = keep_frame(api_key, frame, is_response=is_event)

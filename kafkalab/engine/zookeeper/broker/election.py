@@ -134,7 +134,9 @@ class ControllerElection:
         self._read_controller()
 
     def close(self) -> None:
-        """Called when the node stops. ZooKeeper deletes ``/controller`` when the owning session ends."""
+        """Called when the node stops. There is no need to delete ``/controller``, because ZooKeeper does that when the session that created
+        it ends.
+        """
         self.controller.close()
         self._stop_controller()
         self._retry.cancel()
@@ -174,8 +176,8 @@ class ControllerElection:
         self._client.get(paths.CONTROLLER, decide)
 
     def _on_controller_read(self, epoch: ZkReply, controller: ZkReply) -> None:
-        # Each election increments both the stored epoch and the znode's version. Use the higher of the two, in case the stored epoch was
-        # overwritten.
+        # Each election increments both the stored epoch and the znode's version, so either value gives the current epoch. Use the higher
+        # value, in case the stored epoch was overwritten.
         stored = 0 if epoch.stat is None else max(values.controller_epoch_of(epoch.data) or 0, epoch.stat.version)
         self.controller_epoch = max(self.controller_epoch, stored)
         if controller.error == ZkCode.NO_NODE:

@@ -89,8 +89,8 @@ def plan_takeover(image: MetadataImage, elections: PartitionElections, live: Liv
 def _remaining_isr(partition: PartitionRegistration, left: Collection[int], live: LiveBrokers) -> tuple[int, ...]:
     """Return the ISR without the replicas in ``left``.
 
-    As in Kafka, the ISR never becomes empty. If one replica has to be kept, prefer a live broker, then the last leader, then the first
-    replica in assignment order.
+    As in Kafka, the ISR never becomes empty. If every member would be removed, keep one. Prefer a replica on a live broker, then the last
+    leader, then the first replica in assignment order.
     """
     if stayed := tuple(member for member in partition.isr if member not in left):
         return stayed

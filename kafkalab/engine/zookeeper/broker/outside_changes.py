@@ -1,8 +1,9 @@
 """Lets the controller react to znode changes made by other ZooKeeper clients, such as brokers, legacy tools and operators.
 
-When a watch fires, a controller operation is queued, and it runs when no write is in progress. The operation reads the changes from
-ZooKeeper and applies them to both the metadata image and the znode writer's cached tree. Because the two stay in sync, nothing needs to be
-written back to ZooKeeper. The controller's own writes also trigger the watches, but the resulting operations are no-ops.
+When a watch fires, a controller operation is queued. The operation runs once no write is in progress. It reads the changes from ZooKeeper,
+and applies them to the metadata image and to the znode writer's cached tree. The image and the tree therefore stay in sync, and nothing
+needs to be written back to ZooKeeper. The controller's own writes also trigger the watches, but the resulting operations find nothing to
+apply.
 
 As in Kafka 3.9, the controller acts on:
 
@@ -103,8 +104,8 @@ class OutsideChanges:
             if path not in self._queued:
                 self._queued[path] = None
                 if (writer := self._writer) is not None:
-                    # The topics whose znodes differ from the metadata image. The list is filled while the znodes are read, and is then used
-                    # to plan the metadata changes.
+                    # The topics whose znodes differ from the metadata image. Topics are added as their znodes are read. The list is then
+                    # used to plan the metadata changes.
                     names: list[str] = []
                     read, plan = partial(self._read, writer, path, names), partial(self._plan, writer, path, names)
                     self._controller.submit_internal(f"read {path}", plan, partial(_after_writes, writer, read))

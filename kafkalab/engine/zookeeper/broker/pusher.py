@@ -29,7 +29,7 @@ log = logging.getLogger(logger_name(__name__))
 
 INCREMENTAL: Final = 1
 FULL: Final = 2
-"""The values of the ``type`` field in controller requests, which distinguishes incremental from full updates.
+"""The values of the ``type`` field in controller requests. The field says whether an update is incremental or full.
 
 Kafka's controller sets this field only during a migration. KafkaLab's controller always sets it.
 """
@@ -77,8 +77,10 @@ class MetadataPusher:
     """Sends the controller's metadata image to the brokers. It is active only between :meth:`became_leader` and :meth:`resigned`.
 
     :param network: used to connect to the brokers on the ``listener_name`` listener.
-    :param is_recipient: returns whether an unfenced broker should be sent requests. UpdateMetadata lists all unfenced brokers regardless.
-    :param on_replicas: called with a broker's id and the offline and online replicas from its LeaderAndIsr response.
+    :param is_recipient: returns whether to send requests to a given unfenced broker. Unfenced brokers that receive no requests are still
+        listed in UpdateMetadata.
+    :param on_replicas: called when a broker responds to LeaderAndIsr. It receives the broker's id and the replicas that the broker reported
+        as offline and as online.
     :param on_taken_over: called once all reachable brokers have received the full cluster state from the new controller. Its argument is
         the number of brokers.
     :param unreadable_topics: returns the topics that exist but are missing from the image. Brokers keep the logs of these topics.
@@ -232,7 +234,7 @@ class MetadataPusher:
         leaders: set[int] = set()
         for topic in untold.deleted_topics.values():
             # Skip topics that have been recreated. StopReplica has no topic id, so a retried request would delete the new topic's replicas.
-            # Brokers replace the old topic anyway when they see the new topic id.
+            # Skipping is safe, because brokers replace the old topic when they see the new topic id.
             for index, partition in topic.partitions.items() if topic.name not in image.topics_by_name else ():
                 told.setdefault(topic, []).append({"partition_index": index, "leader": TOPIC_DELETED, "replicas": partition.replicas})
                 if broker_id in partition.replicas:

@@ -3,8 +3,8 @@
 The requests are converted to metadata records, so the broker's components see the same deltas as in KRaft mode.
 
 Kafka keeps its metadata cache separate from its replica state, but KafkaLab uses a single metadata image for both. A LeaderAndIsr request
-lists only the partitions on this broker, so applying it immediately would expose an incomplete topic to clients and coordinators. Instead,
-new partitions are added when the UpdateMetadata request arrives, because it describes the whole topic.
+lists only the partitions on this broker, so applying it immediately would expose an incomplete topic to clients and coordinators. New
+partitions are therefore not added until the broker receives the UpdateMetadata request, which describes the whole topic.
 """
 
 from __future__ import annotations
@@ -247,8 +247,8 @@ class MetadataReceiver:
         old = self._image.topics_by_id[topic_id].partitions.get(state.partition_index)
         if old is not None and (state.leader_epoch, partition_epoch) < (old.leader_epoch, old.partition_epoch):
             return Errors.STALE_CONTROLLER_EPOCH
-        # ZooKeeper does not record which log directory holds a replica. Set the directory to "unassigned" only for new replicas, because an
-        # existing replica may be in a failed directory and must not be recreated elsewhere.
+        # ZooKeeper does not record which log directory holds a replica. Set the directory to "unassigned" only if the replica is new. An
+        # existing replica may be in a failed directory, and must not be recreated in another directory.
         is_new = details.is_new if details is not None else old is not None and old.directory_of(self._node_id) == DIRECTORY_UNASSIGNED
         directories = (DIRECTORY_UNASSIGNED if is_new else DIRECTORY_LOST,) * len(state.replicas)
         new = PartitionRegistration(state.replicas, state.isr, state.leader, state.leader_epoch, partition_epoch, directories)

@@ -36,7 +36,7 @@ _ZNODE_BACKED_APIS: Final = frozenset(
 )
 """The APIs that are handled only after this broker has caught up with ZooKeeper.
 
-Kafka's brokers access ZooKeeper directly for this data, so clients expect to see their own changes immediately.
+Clients of these APIs expect to see their own changes immediately, because Apache Kafka brokers read this data directly from ZooKeeper.
 """
 _BETWEEN_NODES: Final = frozenset({*ONLY_ON_ZOOKEEPER, *TO_ZK_CONTROLLER})
 _NEVER_HELD: Final = _BETWEEN_NODES | {ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE}
@@ -51,10 +51,13 @@ Wait = Callable[[Callable[[], None]], None]
 class ElectedBrokerRouter(Router):
     """A router that queues client requests until :meth:`open` is called.
 
-    The broker gets its metadata from controller requests, so the listener has to be open before the broker can serve clients.
+    Requests must be queued because the listener opens before the broker is ready for clients. It has to open early, because the controller
+    uses it to send the broker its metadata.
 
-    :param forwards_all: returns whether a KRaft controller has taken over. Clients cannot reach such a controller directly.
-    :param when_pushed: invokes a callback once the embedded controller has sent its current state to the brokers.
+    :param forwards_all: a callback that returns whether a KRaft controller has taken over. If so, requests for the controller must be
+        forwarded, because clients cannot reach it directly.
+    :param when_pushed: a function that takes a callback, and calls it once the embedded controller has sent its current state to the
+        brokers.
     :param when_settings_read: invokes a callback once this broker has caught up with the configs in ZooKeeper.
     """
 

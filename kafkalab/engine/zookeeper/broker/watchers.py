@@ -38,8 +38,8 @@ class SettingsWatcher:
         self._deferred: list[str] | None = []
         """The paths of znodes that changed during the initial load.
 
-        These znodes are reread after the load finishes. If they were read immediately, the load could overwrite the new values with older
-        ones.
+        These znodes are reread after the initial load finishes. If they were reread immediately, the initial load could overwrite the new
+        values with stale data.
         """
         self.is_loaded = False
         """Whether the initial load has completed."""
@@ -86,8 +86,9 @@ class SettingsWatcher:
             else:
                 done()
 
-        # ZooKeeper delivers pending watch events before it replies to a sync, and each event makes this broker read more znodes. Make
-        # READS_PER_CHANGE more round trips to let those reads finish. This is sufficient because replies arrive in request order.
+        # ZooKeeper delivers pending watch events before it replies to a sync. Each event triggers further znode reads on this broker, so
+        # wait for another READS_PER_CHANGE round trips. Replies arrive in request order, which guarantees that the reads have finished by
+        # then.
         if self._client.is_connected:
             self._client.sync(paths.CONFIG, lambda _reply: wait(READS_PER_CHANGE))
         else:
@@ -110,8 +111,7 @@ class SettingsWatcher:
             if records is None:
                 log.warning("Ignoring znode %s because its value cannot be read", path)
             elif isinstance(owner := owner_of(path), ConfigResource) and owner.type == CONFIG_BROKER:
-                # Report a config change even if no value changed. Setting a key store's location to the same path again must make the
-                # broker reload the file.
+                # Report a config change even if no value changed. Users reload a key store by setting its location to the same path again.
                 delta.changed_configs.add(owner)
             for record in records or ():
                 image.replay(record, delta)

@@ -16,13 +16,14 @@ from kafkalab.engine.zookeeper.znodes.tree import CopiedTree
 CLAIMED_PATHS: Final = (paths.CONTROLLER_EPOCH, paths.CONTROLLER, paths.MIGRATION)
 """The znodes that a KRaft controller reads before it takes over ``/controller``. They must be read in this order.
 
-The takeover is conditional on the version of ``/controller_epoch``, so it fails if another controller was elected after the read.
+The takeover is a conditional write that checks the version of ``/controller_epoch``. It fails if another controller has been elected since
+these znodes were read.
 """
 
 
 class ControllerClaim(NamedTuple):
-    """The ZooKeeper operations that a KRaft controller uses to take over ``/controller``, and the resulting state of
-    ``/controller_epoch``.
+    """Holds the ZooKeeper operations with which a KRaft controller takes over ``/controller``. Also holds the state that
+    ``/controller_epoch`` will have afterward.
     """
 
     operations: list[ZkRequest]
@@ -58,11 +59,11 @@ def is_claimed(tree: CopiedTree) -> bool:
 
 
 def claim(tree: CopiedTree, node_id: int, kraft_epoch: int, wall_ms: int) -> ControllerClaim:
-    """Build the ZooKeeper operations that take the controller role away from the current controller, as recorded in ``tree``."""
+    """Build the ZooKeeper operations for taking over the controller role. The current controller's state is read from ``tree``."""
     old = tree.znodes.get(paths.CONTROLLER_EPOCH)
     version = 0 if old is None else old.version + 1
-    # The znode's version serves as a fallback in case the stored controller epoch was overwritten. This works because each election
-    # increments both numbers.
+    # If the stored controller epoch was overwritten, fall back to the znode's version. This works because each election increments both the
+    # epoch and the version.
     epoch = (values.controller_epoch_of(tree.data(paths.CONTROLLER_EPOCH)) or version) + 1
     data = str(epoch).encode()
     operations = [

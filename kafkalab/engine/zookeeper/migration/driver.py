@@ -66,8 +66,8 @@ BOOTSTRAP_RECORDS: Final = (
 RETRY_MS: Final = 200.0
 MENDING_POLL_MS: Final = 1_000.0
 _CHECKED_RECORD_TYPES: Final = (AccessControlEntryRecord, ClientQuotaRecord, ConfigRecord, DelegationTokenRecord, PartitionRecord)
-"""The metadata record types that must be checked against ZooKeeper's limits, because they contain client-supplied names and data of
-arbitrary size.
+"""The types of metadata record that can contain client-supplied names and arbitrarily large data. These records must be checked against
+ZooKeeper's limits.
 
 Changes that contain none of these record types (e.g. leader elections) skip the check.
 """
@@ -78,11 +78,11 @@ _Arguments = ParamSpec("_Arguments")
 class MigrationDriver:
     """Drives the migration from ZooKeeper to KRaft.
 
-    The driver is a metadata publisher, and is notified of each change after the controller. When the metadata loader reports a quorum
-    leadership change, the driver forwards it to the controller.
+    The driver is a metadata publisher. Each metadata change is published to the controller first and then to the driver. When the metadata
+    loader reports a quorum leadership change, the driver notifies the controller.
 
-    :param make_pusher: creates the component that sends metadata to the brokers. It takes an image of the metadata that has been
-        written to ZooKeeper so far.
+    :param make_pusher: a factory for the component that sends metadata to the brokers. Its argument is a metadata image that reflects what
+        has been written to ZooKeeper so far.
     :param hands_back: whether the migration is being rolled back.
     """
 
@@ -147,8 +147,8 @@ class MigrationDriver:
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Write a metadata change to ZooKeeper.
 
-        Before the initial copy from ZooKeeper, nothing is written. In that phase, the driver only checks whether the nodes that it is
-        waiting for have registered.
+        The driver writes nothing until it starts copying the metadata from ZooKeeper. Until then, it only checks whether the required nodes
+        have registered.
         """
         if self.state in (DriverState.WAIT_FOR_CONTROLLER_QUORUM, DriverState.WAIT_FOR_BROKERS):
             if delta.changed_controllers or delta.changed_brokers:
@@ -165,8 +165,7 @@ class MigrationDriver:
             image, delta = self._image.copy(), MetadataDelta()
             for record in records:
                 image.replay(record, delta)
-            # Validate the change with a temporary ZnodeWriter, because the driver's own writer does not exist while ZooKeeper is
-            # unavailable.
+            # Validate the change with a temporary ZnodeWriter, because the driver has no writer while ZooKeeper is unavailable.
             ZnodeWriter(self._client, CopiedTree(), controller_epoch=-1, epoch_version=-1, on_failed=log.error).check(delta, image)
 
     def _session_changed(self, change: SessionChange) -> None:
@@ -220,8 +219,8 @@ class MigrationDriver:
         Every broker that is alive or hosts a replica must have registered with the KRaft quorum. After the quorum takes over, it cannot
         reach unregistered brokers.
 
-        If a topic's partitions have been created, its znode must be readable. Otherwise, the topic would not be copied to the metadata log,
-        and fixing the znode afterwards would not bring the topic back.
+        Once a topic's partitions have been created, the topic's znode must be readable. A topic with an unreadable znode would not be
+        copied to the metadata log, and fixing the znode afterwards would not bring the topic back.
         """
         tree, used = CopiedTree(), set[str]()
         ready = {broker.broker_id for broker in self._image.alive_brokers()}

@@ -63,7 +63,7 @@ def next_move_back(modes: ClusterModes) -> MigrationMove | None:
 def is_final(modes: ClusterModes) -> bool:
     """Whether the migration can no longer be rolled back.
 
-    This is the case once any controller has left migration mode, because that controller no longer writes to ZooKeeper.
+    A rollback is impossible once any controller has left migration mode, because that controller no longer writes to ZooKeeper.
     """
     return MetadataMode.KRAFT in modes.controllers.values()
 
@@ -71,7 +71,7 @@ def is_final(modes: ClusterModes) -> bool:
 def is_untouched(modes: ClusterModes) -> bool:
     """Whether a rollback can simply remove the KRaft controllers.
 
-    This is the case while all brokers are still in plain ZooKeeper mode, because the controllers have not changed anything yet.
+    Removing them is safe as long as every broker is still in plain ZooKeeper mode, because the controllers have not changed anything yet.
     """
     return not is_handing_back(modes) and set(modes.brokers.values()) == {MetadataMode.ZOOKEEPER}
 

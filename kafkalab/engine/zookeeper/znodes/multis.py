@@ -1,8 +1,8 @@
 """Sends a controller's ZooKeeper operations in order, batched into multi requests. Each request starts with a controller epoch check.
 
-Only one request is in flight at a time, and it is resent after a connection loss. A resent request cannot be applied twice, because every
-operation is conditional on a specific znode version or on the znode not existing. If the retry fails, the znodes are read to find out
-whether the first attempt succeeded.
+Only one request is in flight at a time, and it is resent after a connection loss. It cannot be applied twice, because every operation has a
+precondition: the znode must have a specific version, or must not exist. If the retry fails, the znodes are read to find out whether the
+first attempt succeeded.
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ MULTI_BYTES_MIN: Final = 1024
 LOSSES_MAX: Final = 8
 """The maximum number of times the connection may be lost while sending a single multi request.
 
-A server silently closes the connection if a request exceeds its ``jute.maxbuffer``. Repeated connection losses therefore suggest that the
-request is too large, so it is split in half after the second loss. A request that cannot be split any further fails when it reaches this
-limit.
+A server silently closes the connection if a request exceeds the server's ``jute.maxbuffer``. Repeated connection losses therefore suggest
+that the request is too large, and the request is split in half after the second loss. If the request cannot be split any further, it fails
+after ``LOSSES_MAX`` losses.
 """
 
 
@@ -46,7 +46,7 @@ class FencedMultis:
         self._queue: deque[ZkRequest | Callable[[], None]] = deque()
         self._bytes_max = MULTI_BYTES_MAX
         self._in_doubt = 0
-        """The number of operations at the head of the queue that have been sent but may or may not have been applied."""
+        """The number of operations at the head of the queue whose outcome is unknown. They were sent, but may not have been applied."""
         self._is_busy = False
         self._is_closed = False
 

@@ -87,7 +87,7 @@ TOKEN_PATHS: Final = (TOKENS, TOKEN_CHANGES)
 """The paths that a broker creates if delegation tokens are enabled."""
 
 SETTINGS_ROOTS: Final = (CONFIG, "/kafka-acl", "/kafka-acl-extended", "/delegation_token")
-"""The subtrees with configs, quotas, credentials and ACLs, which every broker reads directly."""
+"""The subtrees that every broker reads directly from ZooKeeper. They hold configs, quotas, credentials and ACLs."""
 METADATA_ROOTS: Final = (
     *SETTINGS_ROOTS,
     LITERAL_ACL_CHANGES,

@@ -55,8 +55,8 @@ def metadata_records(tree: CopiedTree, known: MetadataImage | None = None) -> li
         if topic_configured_by(path) is None:
             records += settings_records(empty, path, tree.data(path))
     if (block := tree.znodes.get(paths.PRODUCER_ID_BLOCK)) is not None:
-        # If the znode's data was overwritten, derive the next producer id from the znode's version, which is incremented every time a block
-        # of producer ids is allocated.
+        # If the znode's data was overwritten, derive the next producer id from the znode's version. This works because each allocation of a
+        # producer id block increments the version.
         next_id = values.next_producer_id_of(block.data) or block.version * values.PRODUCER_ID_BLOCK_LENGTH
         if next_id > 0:
             records.append(ProducerIdsRecord(broker_id=NO_BROKER, broker_epoch=NO_BROKER, next_producer_id=next_id))
@@ -75,7 +75,8 @@ def topic_configured_by(path: str) -> str | None:
 
 
 def settings_records(image: MetadataImage, path: str, data: bytes | None) -> list[MetadataRecord]:
-    """Return the metadata records that update ``image`` to match a config, quota, credential, ACL or token znode.
+    """Return the metadata records needed to bring ``image`` up to date with a znode. The znode may hold configs, quotas, credentials, ACLs
+    or a token.
 
     :param data: the znode's data, or None if the znode is empty or does not exist.
     """
@@ -146,8 +147,8 @@ def _state(
 ) -> tuple[StoredState, int]:
     """Return a partition's state and partition epoch.
 
-    The partition epoch is the version of the state znode. If the state needs repair, the returned epoch is one higher, because writing the
-    repair will increment the version.
+    The partition epoch is the version of the state znode. If the state needs to be repaired, the returned epoch is one higher, because
+    writing the repaired state will increment the version.
     """
     state, epoch = (None, -1) if znode is None else (values.state_of(znode.data), znode.version)
     if state is not None and {*state.isr} <= {*replicas} and state.leader in (NO_LEADER, *state.isr):

@@ -7,7 +7,7 @@ A large change needs several multi requests, so it can be interrupted partway th
 can use or repair any partial result:
 
 - When a topic is deleted, the deletion marker is written first.
-- State znodes of changed partitions are written first, then the topic's znode, then the state znodes of new partitions.
+- Znodes are written in this order: the state znodes for changed partitions, the topic's znode, and the state znodes for new partitions.
 - A change notification is written after the znode that it refers to.
 """
 
@@ -32,8 +32,8 @@ from kafkalab.engine.zookeeper.znodes.values import StoredState, StoredTopic
 log = logging.getLogger(logger_name(__name__))
 
 REQUEST_OVERHEAD_BYTES: Final = 1_024
-"""The number of bytes reserved for overhead in a request that writes one znode. It covers the controller epoch check, the chroot and the
-headers.
+"""The space reserved for overhead when writing a single znode, in bytes. The overhead consists of the controller epoch check, the chroot
+prefix and the request headers.
 """
 
 
@@ -79,7 +79,8 @@ class ZnodeWriter:
         self._multis.close()
 
     def check(self, delta: MetadataDelta, image: MetadataImage) -> None:
-        """Reject a change that :meth:`publish` could not write completely, or that would overwrite an unreadable topic znode.
+        """Reject a change if :meth:`publish` would be unable to write all of it, or if it would overwrite a topic znode that cannot be
+        parsed.
 
         :raises ApiError: if the change is rejected.
         """

@@ -69,10 +69,10 @@ def read_compose(
     """Plan a cluster from Compose files, without starting it.
 
     :param given: the user's options. Any configs, topics, ports, hosts and Kafka version set here take precedence over the files.
-    :param service: the name of a broker, ZooKeeper or schema registry service. That service and the cluster it belongs to are started. Set
-        this if the files define several clusters or registries, or if an image is not recognized.
+    :param service: the name of a broker, ZooKeeper or schema registry service to start, together with its cluster. Set this if the Compose
+        files define several clusters or registries, or if an image is not recognized.
     :param env_files: env files to read instead of the project's ``.env`` file.
-    :raises ConfigError: if a file is invalid or has no cluster that can be started.
+    :raises ConfigError: if a file is invalid or does not define a cluster that KafkaLab can start.
     :raises HostError: if the resulting options are invalid.
     """
     options, report = given or ClusterOptions(), Report()
@@ -153,7 +153,7 @@ def _report_ignored_fields(service: Service, report: Report) -> None:
 def _check_external_config(member: Member, report: Report) -> None:
     """Warn if a node's configs are stored in its container image or in a volume, because KafkaLab reads neither images nor volumes.
 
-    Raise an error if those configs also define the listeners, and the listeners appear to use TLS or SASL.
+    Raise an error instead if the node's listeners are defined only in those unread configs and appear to use TLS or SASL.
     """
     service = member.service
     has_listeners = bool(member.values.keys() & {LISTENERS, ADVERTISED, "advertised.host.name"})
@@ -300,7 +300,7 @@ def _cluster_id(members: Sequence[Member], report: Report) -> str | None:
 
 
 def _kafka_version(selection: Selection, report: Report) -> str | None:
-    """Return the oldest Kafka release found in the image tags. Clients are offered the API versions of that release."""
+    """Return the oldest Kafka release found in the image tags. The brokers advertise the API versions that this release supports."""
     tagged = [(release, member.service.image) for member in selection.members if (release := member.image.kafka_release)]
     if not tagged:
         return None
@@ -319,7 +319,7 @@ def _kafka_version(selection: Selection, report: Report) -> str | None:
 def _topics(options: ClusterOptions, selection: Selection, report: Report) -> tuple[NewTopic, ...]:
     """Return the topics from the user's options and the topics declared in the Compose file.
 
-    An invalid topic declaration does not prevent the brokers from starting, which matches how the containers behave.
+    As with the real containers, the brokers start even if a topic declaration is invalid.
     """
     declared = [(member.service, text) for member in selection.members for text in topic_texts(member.variables)]
     for service in (*(member.service for member in selection.members), *selection.others):

@@ -27,7 +27,9 @@ def script_of(service: Service) -> str:
 
 
 def options_of(service: Service) -> list[tuple[str, str]]:
-    """Return the name and value of each long option in a service's commands, with the container's variables expanded."""
+    """Return the name and value of each long option in a service's commands. References to the container's environment variables are
+    expanded.
+    """
     return [(option, _expanded(value, service.variables)) for option, value in _OPTION.findall(script_of(service))]
 
 
@@ -41,8 +43,8 @@ def created_topics(service: Service) -> Iterator[tuple[str, str]]:
     """Yield the server address and topic definition from each ``kafka-topics --create`` command. The definition uses the same syntax as
     KafkaLab's ``--topic`` option.
 
-    A ``for`` loop over a list of words is expanded. Other shell variables are not, so a topic definition that contains such a variable is
-    invalid.
+    A ``for`` loop over a list of words is unrolled, and its loop variable is expanded. No other shell variables are expanded, so a topic
+    definition that contains one is invalid.
     """
     script = script_of(service)
     loops = list(_LOOP.finditer(script))

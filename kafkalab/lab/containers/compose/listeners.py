@@ -145,8 +145,8 @@ def _listeners_of(member: Member, settings: Mapping[str, str]) -> Iterator[_List
             continue
         container_port = bound.get(name, named).port or DEFAULT_PORT
         published = service.published(container_port)
-        # Assume that the host refers to the Docker host unless it is the service's own name. This covers IP addresses and
-        # host.docker.internal, for example.
+        # Assume that the advertised address, such as an IP address or host.docker.internal, points to the Docker host. The exception is the
+        # service's own name.
         is_for_host = is_loopback(named.host) or (named.host.lower() not in service.host_names and "." in named.host)
         if is_for_host and any(0 <= named.port - first < len(ports) for ports, first in service.ports) and not published:
             published = [named.port]
@@ -181,8 +181,8 @@ def _protocol_of(member: Member, name: str, settings: Mapping[str, str]) -> str:
 def _unavailable_reason(
     listener: _Listener, config: Mapping[str, str], unavailable: Collection[str], environment: Mapping[str, str]
 ) -> str:
-    """Return the reason a secured listener cannot be opened, or an empty string if there is no problem. KafkaLab never falls back to weaker
-    security.
+    """Explain why a secured listener cannot be opened, or return an empty string if it can. KafkaLab never opens such a listener with
+    weaker security instead.
     """
     prefix = listener_prefix(listener.name)
     own = {key.removeprefix(prefix) for key in config}

@@ -17,7 +17,9 @@ _SECURITY: Final = re.compile(
 
 
 def is_redpanda_broker(service: Service) -> bool:
-    """Whether a service runs a Redpanda broker. The same image is also used to run ``rpk`` commands."""
+    """Whether a service runs a Redpanda broker. Checking the image is not enough, because the same image is also used to run ``rpk``
+    commands.
+    """
     script = script_of(service).strip()
     return Image.parse(service.image).is_redpanda and (not script or bool(re.search(r"(^|redpanda\s+|rpk\s+)start\b", script)))
 

@@ -199,8 +199,8 @@ def _is_enabled(service: Service, profiles: set[str]) -> bool:
 def _is_node(member: Member) -> bool:
     """Whether a service runs a broker or controller.
 
-    Checking only the image or only the environment variables is not enough. Kafka images are also used to run CLI tools, and applications
-    often share a broker's variables.
+    Neither the image nor the environment variables alone can identify a broker. Kafka images are also used to run CLI tools, and
+    applications are often given the same variables as a broker.
     """
     service, script = member.service, script_of(member.service).strip()
     if member.image.is_redpanda:
@@ -238,8 +238,8 @@ def _store_of(service: Service) -> str:
 
 
 def _peers(member: Member, services: Sequence[Service]) -> set[tuple[str, str]]:
-    """Return the servers that store a node's metadata, each paired with the ZooKeeper chroot. Nodes that share a server belong to the same
-    cluster.
+    """Return a (server, ZooKeeper chroot) pair for each server that stores a node's metadata. Nodes that have a pair in common belong to
+    the same cluster.
     """
     addresses, _, chroot = re.sub(r"\w{1,50}://", "", member.quorum).partition("/")
     names = {member.service.name}

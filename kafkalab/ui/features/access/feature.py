@@ -1,4 +1,4 @@
-"""Adds the tabs for ACLs and denied requests, and the actions that add and remove ACLs."""
+"""Adds an ACL tab and a tab that lists denied requests. Also registers the actions for adding and removing ACLs."""
 
 from __future__ import annotations
 

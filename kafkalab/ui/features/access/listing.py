@@ -65,7 +65,7 @@ def _read(client: KafkaClient) -> AclIndex[int] | None:
 
 
 def no_authorizer_words() -> str:
-    """Return the message that the ACL and denied request pages show if the cluster has no authorizer."""
+    """Return the message to show when the cluster has no authorizer. It appears on the pages that list ACLs and denied requests."""
     text = tr(
         "This cluster has no authorizer, so all clients have full access. To use ACLs, start a secure cluster, or set "
         "authorizer.class.name to {name} (press F1 for instructions)."

@@ -37,8 +37,8 @@ WIDTHS: Final = (88, 140, 124, 160, 56, 200)
 
 
 class RefusalsPage(StageView):
-    """The table of denied requests. Its buttons apply only to a row that the user has explicitly selected, so the user cannot accidentally
-    grant access for a row that has just been added.
+    """The table of denied requests. The buttons apply only to a row that the user has explicitly selected. This prevents the user from
+    accidentally allowing a request that has just appeared in the table.
     """
 
     PARTS = (Part.RATES,)

@@ -43,8 +43,8 @@ class AclVerdict(NamedTuple):
 
     @property
     def remedy(self) -> AclChange | None:
-        """Suggest the smallest ACL change to make next in order to allow the denied action. If a DENY ACL matches, it must be removed
-        first, because it overrides any ALLOW ACL.
+        """Suggest the next ACL change that is needed to allow the denied action. The change is as small as possible. If a DENY ACL matches,
+        it must be removed first, because it overrides any ALLOW ACL.
         """
         if self.deciding is not None:
             return None if self.is_allowed_now else AclChange(self.deciding, adds=False)
@@ -65,7 +65,7 @@ class AclVerdict(NamedTuple):
 
     @property
     def advice(self) -> str:
-        """The suggested fix, or a note on what has changed since the denial."""
+        """The suggested fix, or a note on what has changed since the request was denied."""
         if self.deciding is not None:
             text = tr("✓ Allowed now by: {acl}") if self.is_allowed_now else tr("The request is denied until this ACL is removed: {acl}")
             return text.format(acl=acl_words(self.deciding))

@@ -1,4 +1,6 @@
-"""The dialog that shows the addresses for clients on this machine, in a container and on another machine."""
+"""The dialog that shows which address a client should connect to, depending on whether it runs on this machine, in a container or on
+another machine.
+"""
 
 from __future__ import annotations
 

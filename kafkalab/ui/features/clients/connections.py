@@ -97,8 +97,8 @@ HIDDEN: Final = tuple(place for place, column in enumerate(COLUMNS) if column.he
 
 
 class ConnectionsPage(RosterPage):
-    """Lists open connections. Depending on its scope, the page covers the selected application, all applications, or every connection that
-    the nodes have accepted.
+    """Lists open connections. The page can show the selected application's connections, the connections of all applications, or every
+    connection that the nodes have accepted.
     """
 
     def __init__(self, context: WindowContext, roster: Roster) -> None:

@@ -44,9 +44,7 @@ def state_words(application: Application, now_ms: float) -> str:
 
 
 def application_heading(cluster: ClusterModel, application: Application | None) -> Heading:
-    """Build the header of an application's page. The header includes the application's first diagnostic hint, which is shown only if there
-    is no warning.
-    """
+    """Build the header for an application's page. If the application has no warnings, the header shows its first diagnostic hint."""
     if application is None:
         return Heading(tr("Application"))
     running, runs = len(application.instances), application.runs
@@ -61,8 +59,8 @@ def application_heading(cluster: ClusterModel, application: Application | None) 
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """Return the most severe problem to show for an application. This considers the application's warnings, and any error that it received
-    during its most recent minute of activity.
+    """Return the most severe problem to show for an application. The candidates are the application's warnings and any error that it
+    received in its last minute of activity.
     """
     application = cluster.applications[link.name]
     connections = [cluster.connections[key] for key in application.connections if key in cluster.connections]

@@ -1,4 +1,4 @@
-"""Tracks the selected application and client, and defines the base class for pages that use them."""
+"""Tracks which application and client are selected, and defines the base class for pages that depend on this selection."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ class Roster(QObject):
 
     @property
     def chosen(self) -> ClientEntry | None:
-        """The selected client, falling back to an active client of the selected application."""
+        """The selected client. If only an application is selected, one of its clients is returned, preferably an active client."""
         own = [entry for key, entry in self.entries.items() if key.application == self._name]
         return max(
             own, key=lambda entry: (entry.key == self.chosen_key, bool(entry.connections), bool(entry.writes or entry.reads)), default=None

@@ -152,8 +152,8 @@ class SummaryPage(RosterPage):
         self._empty = EmptyState(tr("Applications appear here when they connect to the bootstrap address."))
         tiles = context.services.ledger_tiles(CLIENT)
         self._column.addLayout(vbox(self.card, *tiles, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4), spacing=8))
-        # Saved column widths are assigned to tables in the order in which the tables are added. The instance table was introduced later, so
-        # add it last to keep existing saved widths valid.
+        # Saved column widths are matched to tables by the order in which the tables are added. The instance table did not exist in earlier
+        # versions, so add it last to keep the previously saved widths valid.
         self._column.addWidget(self._details, 1)
         self._column.insertWidget(1, context.adopt(self.table), 1)
         self._column.addWidget(self._empty, 1)

@@ -22,7 +22,7 @@ class Choice(StrEnum):
 
 
 class FolderInUseDialog(FormDialog):
-    """Identifies the process that is using the directory. :attr:`choice` holds the user's choice after the dialog closes.
+    """Tells the user which process is using the directory. After the dialog closes, :attr:`choice` holds the user's choice.
 
     :param pid: the process id, or 0 if unknown.
     :param has_window: whether the process has a window.

@@ -1,4 +1,6 @@
-"""The start page dialogs. Each dialog does its work in the background, and stays open to show the error if the work fails."""
+"""The dialogs that are opened from the start page. Each dialog does its work in the background. If the work fails, the dialog stays open
+and shows the error.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +61,7 @@ def _checked_name(text: str, taken: Collection[str]) -> str:
 
 
 class NewClusterForm(_LibraryForm):
-    """The dialog for creating a cluster. It returns the new entry in the saved cluster list."""
+    """The dialog for creating a cluster. Its result is a new entry for the list of saved clusters."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], preset: str) -> None:
         super().__init__(parent, jobs, switcher, tr("New cluster"), tr("Create and open"))
@@ -201,8 +203,8 @@ class RenameForm(_LibraryForm):
 class DuplicateForm(_LibraryForm):
     """The dialog for duplicating a saved cluster. Its result is the new entry.
 
-    A running cluster must be stopped before it can be copied. In that case, the result is a :class:`Switch` request, and the copy is made
-    during the switch.
+    If the cluster is running, it must be stopped before it can be copied. The result is then a :class:`Switch` request, and the app makes
+    the copy while switching clusters.
     """
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], row: Listed) -> None:
@@ -236,7 +238,7 @@ class DuplicateForm(_LibraryForm):
 
 
 class DeleteForm(_LibraryForm):
-    """The dialog for deleting a cluster. It returns True if the cluster's directory was left in place because it contains other files."""
+    """The dialog for deleting a cluster. Its result is True if the cluster's directory contained unrelated files and was therefore kept."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, row: Listed) -> None:
         super().__init__(parent, jobs, switcher, tr("Delete cluster"), tr("Delete"))

@@ -59,7 +59,7 @@ _RUN_COLUMNS: Final[Sequence[Column[RunRow]]] = (
 
 
 class ConnectorsTab(StageView):
-    """The Connectors tab. The stack trace replaces the config when the selected connector fails."""
+    """The Connectors tab. If the selected connector fails, the tab shows its stack trace instead of its config."""
 
     PARTS = (Part.GROUPS, Part.LAG, Part.JAVA)
 

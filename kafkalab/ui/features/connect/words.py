@@ -29,8 +29,8 @@ _ORPHANED: Final = Sign("▲", translatable("worker unavailable"), Tone.WARN)
 
 
 def status_sign(status: RunStatus, state: ConnectState) -> Sign:
-    """Return the status indicator for a connector or task. A killed worker cannot update the status, so RUNNING, PAUSED and RESTARTING may
-    be stale once the worker has left the group. That case has its own indicator.
+    """Return the status indicator for a connector or task. A special indicator is used if the status is RUNNING, PAUSED or RESTARTING but
+    the worker has left the group. Such a status may be stale, because a killed worker cannot update it.
     """
     if status.state in ("RUNNING", "PAUSED", "RESTARTING") and all(worker.worker_id != status.worker_id for worker in state.workers):
         return _ORPHANED
@@ -38,7 +38,9 @@ def status_sign(status: RunStatus, state: ConnectState) -> Sign:
 
 
 def connector_sign(connector: Connector, state: ConnectState) -> ConnectorSign:
-    """The combined status of a connector and its tasks. Connect reports a connector as RUNNING even if all its tasks have failed."""
+    """The combined status of a connector and its tasks. The connector's own status is not enough, because Connect reports RUNNING even if
+    all tasks have failed.
+    """
     own, tasks = status_sign(connector.status, state), [status_sign(status, state) for status in connector.tasks.values()]
     if (failed := tasks.count(STATE_SIGNS["FAILED"])) and own.tone is not Tone.ERROR:
         return ConnectorSign(connector.is_sink, "✕", trn("{n} task failed", "{n} tasks failed", failed), Tone.ERROR)

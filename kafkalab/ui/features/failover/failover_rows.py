@@ -18,7 +18,9 @@ fail together are replaced within milliseconds of each other.
 
 
 class Section(NamedTuple):
-    """A part of a leadership period during which acks=all writes were either continuously acknowledged or continuously blocked."""
+    """A time interval within one leader's term. Throughout the interval, acks=all writes were either acknowledged or blocked, never
+    both.
+    """
 
     start_ms: float
     end_ms: float
@@ -57,8 +59,8 @@ def affected_first(
 ) -> tuple[list[TopicPartition], list[Rest]]:
     """Divide the partitions into two groups, depending on whether their leader changed during the given time range.
 
-    The first result lists the partitions whose leader changed, starting with the partition that was without a leader the longest. The
-    second result groups the other partitions by leader. If no leader changed, all partitions are returned in their original order.
+    The first result lists the partitions whose leader changed, sorted by time without a leader (longest first). The second result groups
+    the other partitions by leader. If no leader changed, all partitions are returned in their original order.
 
     :param chosen: a partition that always gets its own row.
     """

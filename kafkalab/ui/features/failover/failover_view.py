@@ -1,8 +1,8 @@
 """The failover view, which shows leadership over time. The quorum and each partition have a row. Within a row, a colored band marks each
 leader's term. In ZooKeeper mode, rows for the ensemble and the controller replace the quorum row.
 
-The time without a leader is measured from the moment the leader's node goes down. If there is not enough room for all partitions, only
-those that lost their leader get their own rows. The rest are grouped by leader.
+A partition counts as leaderless from the moment its leader's node goes down. If there is not enough room for all partitions, only those
+that lost their leader get their own rows. The rest are grouped by leader.
 """
 
 from __future__ import annotations
@@ -45,9 +45,9 @@ LABELS_SHARE: Final = 0.3
 TOP: Final = 54.0
 AXIS_HEIGHT: Final = 34.0
 STEPS_FROM: Final = 300
-"""The steps of a controller failover are shown only if the view is at least this tall."""
+"""The minimum height that the view needs to show the steps of a controller failover."""
 ARRANGED_EVERY_MS: Final = 1_000.0
-"""How long the row arrangement is cached. Recomputing it per frame would take longer than painting."""
+"""How long the row layout is cached. Recomputing the layout for every frame would take longer than painting the frame."""
 ROOMY: Final = (30.0, 50.0)  # band height, row pitch
 DENSE: Final = (18.0, 22.0)
 SMALL_BELOW: Final = 36.0
@@ -456,8 +456,8 @@ class FailoverView(TimeView):
         )
 
     def _lay_out_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, affected: int = 0) -> QRectF | None:
-        """Add one section of the band that represents a leader's term. A new section starts whenever acks=all writes become blocked or
-        unblocked.
+        """Add one section to a band. Each band represents a leader's term, and a new section starts whenever acks=all writes become blocked
+        or unblocked.
         """
         rect = sheet.place(part.start_ms, part.end_ms, y)
         if rect is not None:

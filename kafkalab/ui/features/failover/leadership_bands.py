@@ -58,7 +58,7 @@ class LeadershipBands:
         return None if end <= left or start >= right else QRectF(start, y, max(end - start, 1.0), self._height)
 
     def add_led(self, rect: QRectF, fill: str, ink: str, texts: Sequence[str], *, is_quorum: bool = False) -> None:
-        """Add a period that had a leader. Its label is the first entry in ``texts`` that fits."""
+        """Add a band for a period during which there was a leader. The band is labeled with the first entry in ``texts`` that fits."""
         alpha = QUORUM_ALPHA if is_quorum else LED_ALPHA
         self._led.setdefault((fill, alpha), QPainterPath()).addRoundedRect(rect, RADIUS, RADIUS)
         text = next((text for text in texts if text_width(text, self._font) <= rect.width() - 12), "")

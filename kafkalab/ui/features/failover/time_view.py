@@ -1,7 +1,7 @@
 """Base class for custom-painted views with a time axis that can be dragged and zoomed.
 
-The view scrolls automatically to keep the current time at its right edge. Dragging the axis back in time turns this off. Pressing Home or
-dragging to the end turns it on again.
+The view scrolls automatically to keep the current time at its right edge. Automatic scrolling stops when the user drags the axis back in
+time. It resumes when the user presses Home or drags to the end.
 """
 
 from __future__ import annotations

@@ -1,5 +1,5 @@
 """Adds the Faults menu. Its actions apply to the selected node, and prompt for a node if none is selected. Command palette entries and
-notice buttons already name their target node.
+notice buttons do not prompt, because they already specify a node.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ MENU: Final = "Faults"
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
 _OWN_KINDS: Final = (LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE)
 _NODE_KINDS: Final = (*_OWN_KINDS, LinkKind.PARTITION, LinkKind.REPLICA)
-"""The kinds of selected item from which a target node can be derived. Selecting a node targets that node, selecting a partition targets its
-leader, and selecting a replica targets the broker that hosts it.
+"""The kinds of selection that identify a target node. Selecting a node targets that node, selecting a partition targets its leader, and
+selecting a replica targets the broker that hosts it.
 """
 _VERBS: Final = {
     "kill": (translatable("Kill"), translatable("Kill {node}"), "Ctrl+Shift+K"),
@@ -46,8 +46,8 @@ _FAULTS: Final = (
 
 
 def install(context: WindowContext) -> None:
-    """Register the fault actions, the command palette entries for specific nodes and network links, and the handlers for the buttons in
-    notices.
+    """Register the fault actions and the handlers for notice buttons. Also add command palette entries that target specific nodes and
+    network links.
     """
     faults = _Faults(context)
     for verb in _VERBS:
@@ -173,7 +173,7 @@ class _Faults:
                 yield PaletteEntry(_verb_text(verb, node), tr("Faults"), run, reason=self._why_not(verb, node), is_fault=True)
 
     def act_on(self, command: str, link: Link) -> None:
-        """Run a command on a node if possible. Opens a dialog first if the command takes more arguments."""
+        """Run a command on a node if possible. If the command takes arguments other than the node, a dialog asks for them first."""
         node = self._cluster.nodes.get(link.node_id)
         if node is None or self._why_not(command, node):
             return

@@ -32,8 +32,8 @@ def _isolations(cluster: ClusterModel, node_id: int) -> list[Call | Several]:
 
 
 def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Call | Several]:
-    """Return the commands that isolate a node from all ZooKeeper servers, all controllers or all brokers, keyed by the display name of that
-    set of nodes.
+    """Return the commands that isolate a node from all nodes of one type: ZooKeeper servers, controllers or brokers. Each command is keyed
+    by the display name for that type.
     """
     found: dict[str, Call | Several] = {}
     if sum(node.node_id != node_id for node in cluster.zookeepers) > 1:
@@ -51,7 +51,7 @@ def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Call
         ),
     ):
         ids = [node.node_id for node in nodes if node.node_id != node_id]
-        # Skip this role if only one of the other nodes has it, or if all of them do. Both cases already have their own menu entries.
+        # Skip this role if it covers only one other node, or every other node. The menu already has entries for both cases.
         if 1 < len(ids) < len(cluster.nodes) - 1:
             name, words = from_others if len(ids) < len(nodes) else from_all
             code = f"for node in {ids}: lab.isolate({node_id}, node)"

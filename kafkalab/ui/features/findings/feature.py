@@ -30,7 +30,7 @@ FINDINGS: Final = "Findings"
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. For an attached cluster, the page is omitted and the action is unavailable."""
+    """Install the findings feature. For an attached cluster, there is no findings page and the "Clear findings" action is unavailable."""
     cluster = context.cluster
     context.registry.add(
         Action(
@@ -78,8 +78,8 @@ def install(context: WindowContext) -> None:
     def diagnose(link: Link) -> Diagnosis | None:
         if link.name not in (REQUESTS, FINDINGS):
             return None
-        # If the request list is showing the requests that triggered a finding, display that finding instead of findings about other
-        # clients.
+        # The request list may be showing the requests that triggered a finding. In that case, display that finding, and leave out findings
+        # about other clients.
         first = [finding for finding in cluster.findings if link.name == REQUESTS and finding.key in proven]
         return combine_diagnoses(*map(Diagnosis.of_finding, first or [finding for finding in standing(cluster) if finding.is_warning]))
 

@@ -37,9 +37,7 @@ NARROW_WIDTH: Final = 420
 CELL_GAP: Final = 4
 CELL_WIDTH_MIN, CELL_WIDTH_MAX = 56, 120
 CELLS_WITH_VALUES_MIN: Final = 3
-"""A record's key and value are shown side by side only if at least this many records would then fit in a row. Compact rows need room for
-only two.
-"""
+"""A record's key and value are shown side by side only if a row can still fit this many records. For compact rows, the minimum is two."""
 TWO_LINE_HEIGHT_MIN, TWO_LINE_HEIGHT_MAX = 24, 30
 """The height of a cell that shows the value below the key."""
 

@@ -18,7 +18,9 @@ SEPARATE_MAX: Final = 48
 """The maximum number of topics that are drawn as individual nodes. The same limit applies separately to applications."""
 BUNDLES_MAX: Final = 12
 TROUBLED_MAX: Final = 4
-"""The maximum number of unhealthy topics that keep their own node when similar nodes are merged. The same limit applies to applications."""
+"""When similar nodes are merged, up to this many unhealthy topics are still shown individually. The same limit applies to unhealthy
+applications.
+"""
 
 
 def bundled(graph: ProjectGraph) -> ProjectGraph:
@@ -49,7 +51,9 @@ def bundled(graph: ProjectGraph) -> ProjectGraph:
 
 
 def _similar(graph: ProjectGraph, keys: Sequence[NodeId]) -> list[tuple[str, Sequence[NodeId]]]:
-    """Group nodes by the first word that differs between their names. If that produces too many groups, use alphabetical ranges instead."""
+    """Group nodes by name, using the first word in which the names differ. If that produces too many groups, use alphabetical ranges
+    instead.
+    """
     titles = {key: graph.nodes[key].title for key in keys}
     prefix = shared_prefix(titles.values())
     by_word: defaultdict[str, list[NodeId]] = defaultdict(list)

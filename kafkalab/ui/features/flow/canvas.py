@@ -116,8 +116,8 @@ class Canvas(ZoomablePicture):
             self.regions.add(HitRegion(rect, link, Shape.CARD, description, partial(str, description), action, is_enabled))
 
     def _find_again(self) -> None:
-        """Keep the keyboard focus in place when the focused item is replaced. For example, the Kill button can turn into Restart, or a
-        record can scroll out of view.
+        """Keep the keyboard focus at the same position when the focused item is replaced. This happens, for example, when the Kill button
+        turns into Restart or a record scrolls out of view.
         """
         before = self._focus
         super()._find_again()
@@ -125,14 +125,14 @@ class Canvas(ZoomablePicture):
             in_place = self.regions.at(before.rect.center())
             if self._focus is None or (in_place is not None and (in_place.link, in_place.action) == (before.link, before.action)):
                 self._focus = in_place
-            # A graph node that is part of a cycle is drawn twice. Compare the descriptions to find the copy that had the focus, because
-            # nothing else tells the copies apart.
+            # A graph node in a cycle is drawn twice. The two copies differ only in their descriptions, so use the description to find the
+            # copy that had the focus.
             if self._focus is not None and self._focus.name != before.name:
                 copies = (region for region in self.regions if (region.link, region.name) == (before.link, before.name))
                 self._focus = next((region for region in copies if region.action == self._focus.action), self._focus)
 
     def _rings(self) -> tuple[QRectF | None, QRectF | None]:
-        """Return the rectangles of the button under the mouse and the item with keyboard focus."""
+        """Return two rectangles to highlight: one for the button under the mouse, and one for the item with keyboard focus."""
         hover, focus = self._hover, self._focus
         uses_keyboard = self.hasFocus() and focus is not None and self._uses_keyboard
         return (

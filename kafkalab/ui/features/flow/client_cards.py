@@ -31,8 +31,8 @@ MEMBER_GAP: Final = 6
 
 
 def _title(name: str, line: Box, measure: Measure) -> list[Text]:
-    """Fit a long name on a card by reducing the font size and, if necessary, using two lines. Truncation could hide the part that
-    distinguishes the name from similar names.
+    """Fit a long name on a card by reducing the font size and, if necessary, using two lines. This avoids truncation, which could make
+    similar names look identical.
     """
     for font in (TITLE, STRONG):
         if measure(name, font) <= line.width:

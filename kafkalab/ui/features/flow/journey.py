@@ -1,4 +1,4 @@
-"""Describes each step in the life of the record that the user is tracing, from the producer to the offset commit. Does not use Qt.
+"""Describes each step in the life of a traced record, from when it is produced until its offset is committed. Does not use Qt.
 
 All times are measured by the brokers, and are relative to the arrival of the first Produce request. If a step was not measured, no time is
 shown for it.
@@ -81,7 +81,7 @@ class JourneyBuilder:
         self._label = label_of(record, offset)
 
     def build(self, groups: Sequence[ConsumerGroup], *, is_lost: bool) -> Journey:
-        """Build the list of steps that the record goes through, from being sent to having its offset committed.
+        """Build the list of steps in the record's life cycle, from the producer's send to the consumer's offset commit.
 
         :param is_lost: whether log truncation removed the record. If so, the partition's current offsets no longer describe this record.
         """
@@ -140,8 +140,8 @@ class JourneyBuilder:
         )
         if not copies:
             return Step(step.title, False, (tr("not yet") if len(partition.replicas) > 1 else tr("no followers"),))
-        # List the brokers that have the record now, not those that had it when the write was acknowledged. An out-of-sync follower may have
-        # received it much later.
+        # List the brokers that have the record now. They did not necessarily have it when the write was acknowledged, because an
+        # out-of-sync follower may have received it much later.
         details = [tr("now on {nodes}").format(nodes=party_list(copies, self._cluster.node_name))]
         is_done = offset < partition.high_watermark
         if is_done and write is not None and write.acks < 0 and write.acknowledged_ms and write.completed_ms:

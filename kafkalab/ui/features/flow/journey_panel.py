@@ -55,8 +55,8 @@ class _StepLine(QWidget):
 
 
 class JourneyPanel(QFrame):
-    """Shows the progress of the record being traced. Placeholder steps are shown until a record is selected, so that selecting one does not
-    shift the diagram.
+    """Shows the progress of the traced record. Until a record is selected, the panel shows placeholder steps, so that the diagram does not
+    shift when the real steps appear.
     """
 
     def __init__(self) -> None:
@@ -79,7 +79,7 @@ class JourneyPanel(QFrame):
         self.line.update()
 
     def show_journey(self, journey: Journey | None, replayed: int | None) -> None:
-        """Show a record's steps. During a slow-motion replay, ``replayed`` is the index of the current step."""
+        """Show the steps in a traced record's journey. During a slow-motion replay, ``replayed`` is the index of the current step."""
         self.newest.setVisible(journey is None)
         for button in (self.replay, self.requests, self.stop):
             button.setVisible(journey is not None)

@@ -18,8 +18,8 @@ from kafkalab.ui.model.log_view.lanes import cell_words
 from kafkalab.ui.theme.formats import format_offset, short_name
 
 TRAVEL_MS: Final = 800.0
-"""How long a record's marker takes to travel along an arrow. The animation starts at the same time as the real transfer. A real transfer
-takes about a millisecond, which is too fast to follow on screen.
+"""How long a record's marker takes to travel along an arrow. The animation starts when the real transfer does, but is much slower. The real
+transfer takes about a millisecond, which is too fast to see.
 """
 BATCHES_PER_SECOND_MAX: Final = 12
 MARKS_MAX: Final = 60

@@ -36,9 +36,11 @@ TOP: Final = 24
 NODE_WIDTH_MIN, NODE_WIDTH_MAX = 150, 330
 GUTTER_MIN, GUTTER_MAX = 84, 320
 LABELED_EDGES_MAX: Final = 40
-"""If a graph has more edges than this, labels are shown only on the highlighted node's edges and on edges that have a problem."""
+"""Every edge is labeled in a graph with up to this many edges. In a larger graph, an edge is labeled only if it has a problem or is
+connected to the highlighted node.
+"""
 LABEL_CLEARANCE: Final = 14
-"""The minimum vertical distance from the center of a label to the arrow of another edge."""
+"""The minimum vertical distance between the center of an edge's label and any other edge."""
 FADED: Final = 0.25
 _LABEL_POSITIONS: Final = (0.5, 0.62, 0.38, 0.72, 0.28)
 
@@ -163,8 +165,8 @@ class ProjectDrawing:
             y = first_segment.point_at(share)[1]
             return any(abs(curve.point_at(share)[1] - y) < LABEL_CLEARANCE for curve in others)
 
-        # A label that overlaps several arrows is ambiguous. Allow such an overlap only if the edge is highlighted or has a problem, and
-        # otherwise omit the label.
+        # If a label overlaps several arrows, it is unclear which arrow it belongs to. Omit such a label, unless its edge is highlighted or
+        # has a problem.
         shares = sorted((preferred, *_LABEL_POSITIONS), key=covers_another_arrow)
         for share in shares if is_troubled or self._pointed in edge else filterfalse(covers_another_arrow, shares):
             x, y = first_segment.point_at(share)

@@ -22,7 +22,9 @@ COLUMNS_MAX: Final = 11
 
 
 class Slot(NamedTuple):
-    """An item in a layout column: either a graph node, or a waypoint for the edges that lead to a node in a later column."""
+    """An item in a layout column. It is either a graph node or a waypoint. Edges pass through a waypoint on their way to a node in a later
+    column.
+    """
 
     node: NodeId
     is_repeat: bool = False
@@ -48,8 +50,8 @@ class Placement:
 
 
 def place(graph: ProjectGraph, previous: Placement) -> Placement:
-    """Lay out a graph. Nodes keep their vertical positions from ``previous``, unless a third of the graph has been added since the last
-    full layout.
+    """Lay out a graph. Nodes normally keep the vertical positions that they had in ``previous``. The layout is recomputed from scratch once
+    the items added since the last full layout make up a third of the graph.
     """
     edges = sorted(graph.edges)
     placement = _assign_columns(edges, _back_edges(edges))
@@ -84,8 +86,8 @@ def place(graph: ProjectGraph, previous: Placement) -> Placement:
 def _back_edges(edges: list[EdgeId]) -> set[EdgeId]:
     """Return the back edges of a depth-first search that starts at the graph's sources.
 
-    If a cycle cannot be reached from any source, the search starts at the application in the cycle that looks most like a source, such as a
-    saga orchestrator.
+    A cycle may be unreachable from every source. The search then starts inside the cycle, at the application that most resembles a source
+    (for example, a saga orchestrator).
     """
     successors: defaultdict[NodeId, list[NodeId]] = defaultdict(list)
     for start, end in edges:

@@ -24,7 +24,9 @@ BEHIND_MS: Final = 10_000
 interval.
 """
 STREAMS_BEHIND_MS, CONNECTOR_BEHIND_MS = 60_000, 120_000
-"""The lag thresholds for Kafka Streams and for sink connectors, which by default commit every 30 and 60 seconds respectively."""
+"""The lag thresholds for Kafka Streams applications and sink connectors. By default, Streams commits every 30 seconds and sink connectors
+commit every 60 seconds.
+"""
 _CONNECT_STORE: Final = re.compile(r".*[._-](configs?|offsets?|status(es)?)")
 
 
@@ -111,7 +113,7 @@ class ProjectGraph(NamedTuple):
 
 
 def shared_prefix(names: Iterable[str]) -> str:
-    """Return the longest common prefix that ends with a separator and is shorter than every name."""
+    """Return the longest prefix that all names share. The prefix must end with a separator, and must not cover any name completely."""
     match = re.match(r".*[._-]", os.path.commonprefix([name[:-1] for name in names]))  # noqa: RUF071 - these are names, not paths
     return match[0] if match else ""
 
@@ -138,8 +140,8 @@ def project_graph(cluster: ClusterModel, connectors: Mapping[str, ConnectorSign]
     topics = {name: topic for name, topic in cluster.topics.items() if not topic.internal and name not in hidden}
     graph = ProjectGraph({}, {}, _namespace(list(topics)))
     warnings = [finding for finding in cluster.findings if has_findings and finding.is_warning and not finding.is_resolved]
-    # On an external cluster, show groups instead of applications. Clients there can be identified only by client id, which unrelated
-    # applications often share.
+    # On an external cluster, show groups instead of applications. Applications cannot be identified there, because only client ids are
+    # available and unrelated applications often share a client id.
     applications = [] if cluster.attachment else list(cluster.applications.values())
     # Exclude the producer that the UI uses to send individual records. Otherwise, each send would add a node and rearrange the graph.
     applications = [application for application in applications if application.name != USER]
@@ -221,7 +223,9 @@ def _application_detail(cluster: ClusterModel, application: Application) -> str:
 
 
 def _add_connector(graph: ProjectGraph, name: str, sign: ConnectorSign) -> None:
-    """Show a connector's failure on its node. A connector that has not read or written anything yet gets a node without edges."""
+    """If a connector has failed, show the failure on its graph node. If the connector has not read or written anything yet, add an
+    unconnected node for it.
+    """
     key = next((key for key in (NodeId("application", name), NodeId("group", f"connect-{name}")) if key in graph.nodes), None)
     if key is None:
         key = NodeId("application", name)

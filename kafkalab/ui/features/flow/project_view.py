@@ -24,8 +24,8 @@ from kafkalab.ui.widgets.zoomable import FITTED_MIN, SCALE_MIN
 REFRESH_MS: Final = 1_000
 """The update interval for rates and lag."""
 SETTLE_MS: Final = 10_000
-"""For this long after a growing graph has been rearranged, every further change rearranges it again. This allows for the several seconds
-that a project's clients take to connect at startup.
+"""The length of the settling period that starts when a growing graph is rearranged. During this period, every change recomputes the layout
+from scratch. This helps at startup, when a project's clients take several seconds to connect.
 """
 SMALL_PROJECT_TOPICS: Final = 8
 """If the graph has at most this many topics, idle topics are shown too."""

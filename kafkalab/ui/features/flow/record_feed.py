@@ -46,7 +46,7 @@ class Query(NamedTuple):
     until_ms: float  # infinity in the live view
     missing: frozenset[LogRange]
     followed: tuple[int, int] | None
-    activity: object  # A value that changes between queries whenever clients may have sent new requests.
+    activity: object  # changes whenever clients may have sent new requests since the previous query
 
 
 class _Result(NamedTuple):
@@ -111,7 +111,8 @@ class RecordFeed(QObject):
                 write.offsets for write in transfers.writes if write.partition == partition and write.node_id == node_id and write.contents
             ]
             if not all(any(offset in batch for batch in captured) for offset in offsets):
-                # The read fails if the broker has just gone down. The diagram then continues to show only the offsets of those records.
+                # Reading the records fails if the broker has just gone down. In that case, the diagram keeps showing their offsets without
+                # their contents.
                 with suppress(HostError):
                     logs = replica_logs(self._context.gateway)
                     cells.append((partition, logs.read_records(node_id, query.topic, partition, offsets.start, offsets.stop).cells))

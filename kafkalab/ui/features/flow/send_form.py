@@ -60,7 +60,7 @@ class SendForm(QWidget):
         self.setToolTip(visible_lines(reason))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        # Do not propagate any key except Escape to the diagram. Otherwise, Return would also activate the diagram's focused button, which
+        # Pass only the Escape key on to the diagram. If Return were passed on, it would also activate the diagram's focused button, which
         # could be the Kill button.
         if event.key() == Qt.Key.Key_Escape:
             event.ignore()

@@ -64,7 +64,9 @@ def _stack(column: Box, heights: Sequence[float], gap: float) -> list[Box]:
 
 
 class TopicLayout:
-    """Lays out the topic diagram. Replica rows shrink to fit the available height, and records that do not fit the width are omitted."""
+    """Lays out the topic diagram. Replica rows shrink to fit the available height. Records are omitted if a row is too narrow to show them
+    all.
+    """
 
     def __init__(self, scene: TopicScene, state: ViewState, measure: Measure) -> None:
         self.scene, self.state, self._measure = scene, state, measure
@@ -183,8 +185,8 @@ class TopicLayout:
                 for index, row in enumerate(owned):
                     box = self._box_of(row)
                     points = (box.right, fan(box, group_index, len(groups), 5)), (card.x, fan(card, index, len(owned), 12))
-                    # Draw every other group's arrows in a lighter shade, so that they can be told apart where they cross a neighboring
-                    # group's arrows.
+                    # Alternate between normal and lighter arrows from one group to the next. This keeps the arrows of neighboring groups
+                    # distinct where they cross.
                     arrow = Arrow(points, "ok", opacity=0.55 if group_index % 2 else 1.0)
                     rate = row.rate if row.node_id in member.busy_nodes else 0
                     self._connect(Route("read", row.partition, row.node_id, member.key), arrow, member.link, rate)

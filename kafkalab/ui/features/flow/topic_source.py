@@ -1,5 +1,5 @@
-"""Builds the data for the topic diagram: its brokers and clients, its animated record markers, and the steps of the traced record. The
-inputs are the cluster model and the records loaded in the background.
+"""Builds the data for the topic diagram: the brokers, the clients, the animated record markers and the path of the traced record. The data
+comes from the cluster model and from records that are loaded in the background.
 """
 
 from __future__ import annotations

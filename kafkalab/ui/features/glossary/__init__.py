@@ -1,1 +1,1 @@
-"""Shows glossary cards that link to lessons, and adds the terms to the palette."""
+"""Shows glossary cards with links to lessons, and adds the glossary terms to the command palette."""

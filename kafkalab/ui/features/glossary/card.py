@@ -98,8 +98,8 @@ class TermCard(QFrame):
         self.setGeometry(max(room.left(), left), max(room.top(), min(top, room.bottom() - height)), width, height)
 
     def close_if_left(self) -> None:
-        """Close the glossary card if its term is no longer visible or the user has moved away from it. A focused card closes when it loses
-        keyboard focus. Any other card closes when the mouse leaves it.
+        """Close the glossary card if its term is no longer visible, or if the user has left the card. For a card with keyboard focus,
+        leaving means moving the focus elsewhere. Otherwise, it means moving the mouse away.
         """
         if self._has_keyboard:
             is_wanted = self._window.focusWidget() is self

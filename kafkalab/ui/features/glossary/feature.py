@@ -1,4 +1,6 @@
-"""Adds the glossary to the Help menu and its terms to the command palette, and links term cards to their lessons."""
+"""Adds the glossary to the Help menu, and adds the glossary terms to the command palette. Also links each glossary card to the related
+lesson.
+"""
 
 from __future__ import annotations
 

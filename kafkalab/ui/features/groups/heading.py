@@ -84,7 +84,9 @@ def _diagnose_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> D
 
 
 def _diagnose_empty(cluster: ClusterModel, group: Group) -> Diagnosis | None:
-    """Diagnose an empty group. Lag covers only partitions with committed offsets, so partitions without a commit are listed separately."""
+    """Diagnose an empty group. Partitions that have no committed offset are listed separately, because they are not included in the group's
+    lag.
+    """
     topics = (cluster.topics[name] for name in {tp.topic for tp in group.partitions} if name in cluster.topics)
     unread = [
         partition

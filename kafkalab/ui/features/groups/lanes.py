@@ -50,12 +50,14 @@ def member_names(names: Mapping[str, str]) -> dict[str, str]:
 
 def _names_in(rebalance: Rebalance) -> dict[str, str]:
     steps = (*rebalance.before.values(), *(step for _, step in rebalance.steps))
-    # Take each member's name from its first rebalance step, because the name may be missing from its last step.
+    # Take each member's name from its first step in the rebalance, because the last step may not include the name.
     return member_names({step.member_id: step.name for step in reversed(steps)})
 
 
 def cause_of(rebalance: Rebalance) -> str:
-    """Return the coordinator's reason for the rebalance, using the same member names as the rebalance timeline."""
+    """Return the coordinator's reason for the rebalance. Member ids in the text are replaced with the names shown in the rebalance
+    timeline.
+    """
     cause = rebalance.cause
     for member_id, name in _names_in(rebalance).items():
         cause = edited(cause, methodcaller("replace", member_id, name))
@@ -100,8 +102,8 @@ class _Analysis:
         return [(at_ms - step.silent_ms, at_ms) for at_ms, step in self._steps[member_id] if step.silent_ms]
 
     def _alive_until(self, member_id: str, end_ms: float) -> float:
-        """Return the last time the member was alive, capped at ``end_ms``. If the member stopped sending heartbeats before then, this is
-        the time of its last heartbeat.
+        """Return the last time the member was known to be alive. This is at most ``end_ms``. If the member stopped sending heartbeats
+        earlier, return the time of its last heartbeat.
         """
         return next((since_ms for since_ms, until_ms in self._silent_periods(member_id) if since_ms < end_ms <= until_ms), end_ms)
 
@@ -142,8 +144,8 @@ class _Analysis:
         return [member_id for member_id, phase in phases.items() if phase == "active"]
 
     def _reconciliation_spans(self, member_id: str) -> Iterator[Span]:
-        """Yield the periods in which a member waits under KIP-848. The member first waits for its target partitions to be released by their
-        current owners. It then receives those partitions with its next heartbeat.
+        """Yield the periods that a member spends waiting during a KIP-848 rebalance. First, it waits for the current owners to release its
+        new partitions. Then it waits for its next heartbeat, which delivers those partitions.
         """
         name = self._names[member_id]
         for start_ms, end_ms, awaited in self._periods(member_id, lambda step: tuple(sorted(set(step.target or ()) - set(step.owned)))):

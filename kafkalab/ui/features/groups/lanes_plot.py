@@ -47,7 +47,9 @@ def lane_name(span: Span) -> str:
 
 
 def _rows(spans: Sequence[Span]) -> list[_LaneRow]:
-    """Arrange spans into rows. A member's spans share a row unless they overlap. Each span of unowned partitions gets its own row."""
+    """Arrange time spans into rows. A member's spans share a row unless they overlap. Each span during which partitions had no owner gets
+    its own row.
+    """
     rows = []
     for title, own in groupby(spans, key=lane_name):
         lane: list[_LaneRow] = []
@@ -79,7 +81,7 @@ class LanesPlot(QWidget):
         self.update()
 
     def show_until(self, at_ms: float) -> None:
-        """Set where the time axis ends: either the end of the rebalance or the current time."""
+        """Set the end of the time axis. The caller passes either the time at which the rebalance finished or the current time."""
         if at_ms != self._last_ms:
             self._last_ms = at_ms
             self.update()

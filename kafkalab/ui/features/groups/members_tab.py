@@ -271,7 +271,7 @@ class GroupsView(StageView):
             self._lag.set_group(self._cluster.groups.get(self._group_id), self._cluster.now_ms)
 
     def follow(self, link: Link | None) -> None:
-        """Follow the selection. If ``link`` refers to a group, switch to that group."""
+        """Update the tab when the selection changes. If ``link`` refers to a group, switch to that group."""
         self._matrix.set_selected(link)
         if link is not None and link.kind is LinkKind.GROUP and link.name != self._selected_id:
             self._group_id = self._selected_id = link.name

@@ -55,7 +55,7 @@ class OffsetRow(NamedTuple):
 
     @property
     def lag(self) -> int:
-        """The current lag, or the resulting lag while a reset is being previewed."""
+        """The current lag. While an offset reset is being previewed, this is the lag that the reset would produce."""
         offset = self.new if self.new >= 0 else self.committed
         return max(0, self.log.stop - offset - self.done) if min(offset, self.log.stop) >= 0 else -1
 
@@ -96,7 +96,9 @@ _COMMITTED, _START_OFFSET = 1, 7
 
 
 class OffsetsTab(StageView):
-    """Shows and resets offsets. Kafka only resets empty groups, so a reset can be deferred until the last member leaves."""
+    """Shows and resets a group's offsets. Kafka allows a reset only while the group is empty, so the user can defer the reset until the
+    last member leaves.
+    """
 
     PARTS = (Part.GROUPS, Part.RATES)
 
@@ -159,8 +161,8 @@ class OffsetsTab(StageView):
         )
         if (group_id := group.group_id if group else "") != self._group_id:
             if self._group_id:
-                # Clear the form when the selected group changes, which also happens when a group is deleted. Otherwise, pressing Return
-                # would reset the newly selected group's offsets.
+                # Clear the form when the selection changes. Deleting a group also changes the selection. If the form kept its input,
+                # pressing Return would reset the offsets of the newly selected group.
                 self._is_form_requested = False
                 self.form.clear()
             self._group_id = group_id
@@ -279,7 +281,8 @@ class OffsetsTab(StageView):
             elif not group.members and not self._is_resetting:
                 del self._waiting[group_id]
                 self._is_resetting = True
-                # Recompute the plan. Members commit offsets as they leave, and Undo needs the offsets that the reset actually overwrites.
+                # Recompute the plan, because members may have committed offsets as they left. Undo must restore the offsets that the reset
+                # actually overwrites.
                 self._final.ask(reset.plan, partial(self._commit, reset))
 
     def _commit(self, reset: Reset, changes: Sequence[OffsetChange]) -> None:

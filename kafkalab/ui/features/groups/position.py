@@ -45,7 +45,7 @@ class PositionTab(OffsetsTab):
         self.lag = LagCard()
         context.adopt(self.lag.chart)
         self._lag_column = QWidget()
-        # The chart is shown only if the tab is wide enough, so the chart must not affect the tab's minimum size.
+        # Do not let the chart affect the tab's minimum size. If the tab is too narrow, the chart is hidden instead.
         self._lag_column.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
         vbox((self.lag, 100), None, on=self._lag_column, margins=(8, 4, DOCK_PADDING, 8), spacing=0)
         self._table_row.addWidget(self._lag_column)

@@ -11,7 +11,7 @@ from kafkalab.ui.shell.parts.questions import Order
 
 
 def ask_about_group(context: WindowContext, order: Order) -> None:
-    """Open the confirmation dialog for a text command. A dry run needs no confirmation."""
+    """Ask the user to confirm a text command that modifies a group. A dry run needs no confirmation."""
     asked = order.asked
     group = context.cluster.groups.get(asked.values["group"])
     if asked.values.get("dry_run"):

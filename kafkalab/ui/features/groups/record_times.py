@@ -22,13 +22,13 @@ if TYPE_CHECKING:
 
 ASK_INTERVAL_S: Final = 1.0
 FETCHES_MAX: Final = 25
-"""The maximum number of fetches per poll interval. Each fetch returns a whole batch."""
+"""The maximum number of fetches per poll interval. The number is limited because each fetch returns a whole batch."""
 Place = tuple[str, TopicPartition]
 
 
 class RecordTimes(QObject):
-    """Polls the timestamps of the records at committed offsets. If a poll fails, the time lag is estimated from the UI's own observations
-    until the next poll.
+    """Periodically fetches the timestamp of the record at each committed offset, to compute the time lag. If a poll fails, the UI estimates
+    the time lag from its own observations until the next poll.
     """
 
     def __init__(self, context: WindowContext) -> None:

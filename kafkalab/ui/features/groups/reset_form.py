@@ -50,8 +50,8 @@ class Reset(NamedTuple):
         return plan_reset(client, self.group, target, self.topic, self.numbers)
 
     def as_previewed(self, changes: Sequence[OffsetChange]) -> Reset:
-        """If this reset reads its offsets from a file, return a copy that holds the previewed offsets instead. The file could change before
-        the reset is applied.
+        """If this reset reads its offsets from a file, return a copy that holds the previewed offsets instead. This ensures that the
+        previewed offsets are applied even if the file changes in the meantime.
         """
         return (
             self
@@ -100,7 +100,9 @@ class ResetForm(QWidget):
         self.clear()
 
     def clear(self) -> None:
-        """Restore the form's initial state. The reset-by-time option is selected and its value is empty, so no reset is specified."""
+        """Restore the form's initial state, which specifies no offset reset: the option to reset by time is selected, but the time field is
+        empty.
+        """
         self.kinds["time"].setChecked(True)
         self.field.clear()
 
@@ -112,8 +114,8 @@ class ResetForm(QWidget):
         scopes |= {topic: (topic, ()) for topic, _ in partitions}
         scopes |= {f"{topic}:{number}": (topic, (number,)) for topic, number in partitions}
         scopes |= {topic: (topic, ()) for topic in other_topics}
-        # Keep the selected scope even if its topic is deleted. Falling back to the first entry would reset offsets for all the other
-        # topics.
+        # Keep the user's selection even if the topic has been deleted. Otherwise, the list would fall back to "All consumed topics", and
+        # the reset would affect the other topics.
         if (chosen := self.scope.currentText()) in self._scopes:
             scopes.setdefault(chosen, self._scopes[chosen])
         if scopes != self._scopes:

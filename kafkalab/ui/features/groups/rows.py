@@ -25,8 +25,8 @@ def trend_per_minute(history: TimeSeries) -> int | None:
     Lag follows a sawtooth pattern, because it drops at each commit. To filter this out, the function compares the lowest lag in the first
     third of the samples with the lowest lag in the last third.
 
-    Comparing the minimums does not detect lag that has only just started to grow. Such growth is reported once the lag exceeds its previous
-    peak by more than its usual rise between commits.
+    If the lag has only just started to grow, the two minimums do not show it. The function therefore also compares the lag with its
+    previous peak. It reports growth if the difference is larger than the usual increase between two commits.
     """
     values = list(history.values)[-TREND_SAMPLES_MAX:]
     third = len(values) // 3

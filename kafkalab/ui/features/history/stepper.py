@@ -33,7 +33,7 @@ class Stepper(QObject):
         self._steps = recorded.steps
         self._index_at = recorded.index_at
         self.index = -1
-        """The index of the most recent step that had completed by the current playback position."""
+        """The index of the last step that finished at or before the current playback position."""
         self._frames_left = 0
         self._timer = QTimer(self, singleShot=True)
         self._timer.timeout.connect(self._animate_step)

@@ -14,7 +14,7 @@ from kafkalab.simulator.scenarios.scenario import Scenario
 
 @dataclass(frozen=True, slots=True)
 class RecordedStep:
-    """A scenario step or the scenario's final result, along with the time at which its outcome appears in the recording."""
+    """A scenario step, or the scenario's final result. ``moment_ms`` is the time in the recording at which the outcome becomes visible."""
 
     moment_ms: float
     text: str

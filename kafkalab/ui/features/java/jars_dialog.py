@@ -1,4 +1,4 @@
-"""Dialogs shown before a Java process starts, for installing Java and downloading the jars."""
+"""Dialogs that help the user install Java and download the required jars. They are shown before a Java process starts."""
 
 from __future__ import annotations
 

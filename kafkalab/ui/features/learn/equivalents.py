@@ -16,7 +16,9 @@ HEIGHT: Final = 132
 
 
 class Equivalents(QWidget):
-    """Shows the CLI and Python equivalents of a step. The panel stays open between steps, for learners who follow along in a terminal."""
+    """A panel that shows how to perform a lesson step with the CLI or Python. It stays open between steps, so that learners can follow
+    along in a terminal.
+    """
 
     def __init__(self) -> None:
         super().__init__()

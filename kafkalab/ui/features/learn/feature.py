@@ -93,8 +93,8 @@ def _rows(course: LessonCourse) -> list[Place]:
 
 
 def _show_card(context: WindowContext, link: Link) -> None:
-    """Show a lesson's card without starting the lesson. If selecting a row started its lesson, moving through the sidebar with the arrow
-    keys would abort the current lesson.
+    """Show a lesson's card without starting the lesson. Selecting a row must not start a lesson, or the user could abort the current lesson
+    just by pressing an arrow key in the sidebar.
     """
     if link.kind is LinkKind.PLACE and link.name == LEARN and link.other_id >= 0:
         from kafkalab.ui.features.learn.shelves import Shelf

@@ -171,7 +171,7 @@ class Guide(QObject):
             target.action.trigger()
 
     def _prefill_dialog(self, action_id: str, *_: object) -> None:
-        """Prefill the dialog that an action has just opened, if the current lesson step highlights that action."""
+        """If the current lesson step highlights the action that just opened a dialog, prefill that dialog."""
         if self.view is None or (step := self.view.step).is_done:
             return
         if (command := step.prefill) is not None and ACTION_IDS.get(step.point.partition(" ")[0]) == action_id:
@@ -223,7 +223,7 @@ class Guide(QObject):
         context.registry.refresh()
 
     def _add_menu(self) -> None:
-        """Add the lesson menu at the position where the main window shows the cluster name."""
+        """Add the lesson menu to the top bar, where the cluster name normally appears."""
         registry, button = self._context.registry, QPushButton((tr("Mystery") if self._is_mystery else tr("Lesson")) + " ▾")
         menu = QMenu(button, toolTipsVisible=True)
         menu.addActions([registry[f"lesson.{name}"] for name in ("focus", "show", "all_controls", "restart", "following")])

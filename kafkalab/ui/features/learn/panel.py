@@ -44,7 +44,7 @@ class LessonPanel(QWidget):
         self.edits: dict[str, str] = {}
         """The values that the learner has entered in the current step's form."""
         self.dismissed: Text = ()
-        """The warning about an unexpected result that the learner has dismissed, if any."""
+        """The warning that the learner has dismissed, if any. Such warnings report an unexpected result."""
         self._way = ""
         self._way_button: WrappingButton | None = None
         self._way_label = label()
@@ -196,8 +196,8 @@ class LessonPanel(QWidget):
         return frame
 
     def _button(self, name: str, role: str = "") -> QPushButton:
-        """Create a button for an action. The button stays enabled even if the action is disabled later. Disabling a focused button would
-        make Qt move the focus to *Start again*.
+        """Create a button for an action. The button stays enabled even if the action is disabled later. If the button were disabled while
+        it had the focus, Qt would move the focus to *Start again*.
         """
         action = self._context.registry[name]
         button = QPushButton(action.text(), autoDefault=True)

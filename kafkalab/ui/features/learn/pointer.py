@@ -82,7 +82,7 @@ class PointedControl(NamedTuple):
     area: QRect | None = None
     """The area to highlight within the widget, or None for the whole widget."""
     entry: QAction | None = None
-    """If clicking the control opens a menu, the menu entry that the learner should choose."""
+    """The menu entry that the learner should choose, if the control opens a menu."""
     action: QAction | None = None
     """The action that the click triggers. None if the click is only an intermediate navigation step."""
 
@@ -134,7 +134,8 @@ class Pointer(QObject):
         return "" if self.target is None else " ▸ ".join(filter(None, self.target.way))
 
     def point_at(self, words: Sequence[str], home: Link | None = None) -> None:
-        """Highlight the control that ``words`` identifies, and select the resource that it acts on. If ``words`` is empty, remove the ring.
+        """Highlight the control identified by ``words``, and select the resource that the control acts on. If ``words`` is empty, remove
+        the highlight.
 
         :param home: the resource shown on the step's page.
         """

@@ -52,7 +52,8 @@ class Prose(QTextBrowser):
                 cursor.insertText(visible(with_particles(span.text)), _span_format(span, theme, tone, is_strong=is_strong))
         self.moveCursor(QTextCursor.MoveOperation.Start)
         self.setAccessibleName(self.toPlainText())
-        # Measure a copy of the document, because Qt layouts also ask what the height would be at other widths.
+        # Qt layouts also request the height for widths other than the current one. Measure a copy so that the displayed document is not
+        # resized.
         self._measured = self.document().clone(self)
         self._measured.setDocumentMargin(0)
         self.anchorClicked.connect(self._on_link_clicked)

@@ -34,8 +34,8 @@ def facts_of(course: LessonCourse, entry: LessonEntry) -> str:
 
 
 class Shelf(QWidget):
-    """Shows a set of lesson cards: the course, the troubleshooting exercises (mysteries), or the lessons in a teacher's directory. The
-    learner's progress and the directory are reloaded each time the widget is shown.
+    """Shows the cards for one collection of lessons: the course, the mystery lessons, or the lessons in a teacher's directory. Each time
+    the widget is shown, it reloads the learner's progress and rescans the directory.
     """
 
     def __init__(self, context: WindowContext, key: str) -> None:

@@ -62,14 +62,16 @@ class _SupportsZnodeFilter(Protocol):
 
 
 def node_named(word: str) -> Link:
-    """Convert a node argument in a lesson step to a UI link. An unknown node is given as ``none``, which produces a link to a nonexistent
-    node id.
+    """Convert a node argument in a lesson step to a UI link. If the node is unknown, the argument is ``none`` and the link points to the
+    nonexistent node id -1.
     """
     return Link.node(int(word) if word.isdecimal() else -1)
 
 
 def subject_of(words: Sequence[str]) -> Link | None:
-    """Return a link to the topic, group or node in the page specification ``words``, if any."""
+    """Return a link to the topic, group or node that a page specification refers to, if any. ``words`` is the specification, split into
+    words.
+    """
     links: dict[str, Callable[[str], Link]] = {TOPIC: Link.topic, GROUP: Link.group, NODE: node_named}
     link_to = links.get(TABS[words[0]][0]) if words else None
     return None if link_to is None else link_to(words[1])

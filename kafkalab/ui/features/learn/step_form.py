@@ -16,8 +16,8 @@ from kafkalab.ui.widgets.basic import Chooser, label
 
 
 def submit_caption(form: FormView, node_name: Callable[[int], str]) -> str:
-    """Return the caption of the form's button. The caption omits editable values, because the caption would be out of date once the learner
-    edits them.
+    """Return the caption of the form's button. Editable values are left out, so that the caption stays correct when the learner changes
+    them.
     """
     if form.command.name == "write":
         return tr("Send record")

@@ -80,7 +80,7 @@ class LedgerTab(StageView):
         context.selection.changed.connect(self._refresh_when_seen)
 
     def open_count(self, kind: str) -> None:
-        """List the ledger entries of the given kind (or all entries), and explain the newest entry."""
+        """List the ledger entries of the given kind (or all entries), and show the *Why?* explanation for the newest entry."""
         self._kind, self._kind_scope = "" if kind == "acknowledged" else kind, self._scope()
         self.panel.filter.clear()
         self.refresh()

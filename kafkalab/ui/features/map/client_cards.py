@@ -1,4 +1,4 @@
-"""Paints the client cards. A placeholder is painted if there are no clients, or too many to show."""
+"""Paints the client cards. A placeholder is painted if there are no clients or if there are too many to show."""
 
 from __future__ import annotations
 

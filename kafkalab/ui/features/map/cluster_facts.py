@@ -1,4 +1,4 @@
-"""The contents of the cluster view as a table, for export and screen readers."""
+"""Presents the contents of the cluster view as a table that can be exported or read by a screen reader."""
 
 from __future__ import annotations
 

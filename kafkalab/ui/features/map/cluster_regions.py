@@ -36,7 +36,7 @@ def hexagon_region(place: HexPlace, model: ClusterModel) -> HitRegion:
 
 
 def card_regions(card: CardPlace, model: ClusterModel) -> Iterator[HitRegion]:
-    """The hit regions of a broker, and of the replicas and topics on its card."""
+    """Return the hit regions for a broker's card, including the replicas and topics on the card."""
     node = card.node
     name = tr("{node}, {state}, leader for {leads} of {hosts} partitions").format(
         node=node.name, state=NODE_SIGNS[node.state].word, leads=node.leads, hosts=node.hosts

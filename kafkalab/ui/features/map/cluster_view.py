@@ -1,6 +1,6 @@
 """The cluster view: controllers, brokers with their replicas, clients, and the traffic between them.
 
-The widget schedules the drawing. Each kind of item is drawn by a separate module.
+This widget only schedules the drawing. A separate module draws each kind of item.
 """
 
 from __future__ import annotations
@@ -140,8 +140,8 @@ class ClusterView(PaintedView):
             if Part.RATES in change and self.isVisible():
                 for card in self.places.cards if self.model.ensemble.sessions else ():
                     self.update(session_area(card).toAlignedRect())
-                # Refresh now and cancel the timer, to avoid an extra wakeup. This does not change how often the view refreshes, because
-                # traffic updates arrive at the timer's interval.
+                # Refresh now and cancel the timer, to avoid an extra wakeup. The refresh rate stays the same, because traffic updates
+                # arrive as often as the timer would fire.
                 self._slow.stop()
                 self._refresh_slowly()
             elif stale.needs_paint and not self._slow.isActive() and self.isVisible():

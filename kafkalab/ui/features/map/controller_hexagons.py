@@ -127,8 +127,8 @@ def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMembe
 
 
 def _role_text(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
-    """Describe the role of a controller that is not the leader, as reported by that controller. Its epoch is included if the epoch is stale
-    or the quorum has no leader.
+    """Describe the role that a non-leader controller reports for itself. Include the controller's epoch if that epoch is stale or the
+    quorum has no leader.
     """
     state = raft_state(member.state)
     if member.epoch < model.quorum.epoch:

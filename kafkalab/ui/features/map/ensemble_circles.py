@@ -27,7 +27,7 @@ SESSION_SIZE: Final = (112.0, 18.0)
 
 
 def draw_ensemble_lines(painter: QPainter, layout: StageLayout, model: ClusterModel, theme: Theme) -> None:
-    """Draw lines between the ZooKeeper servers, and from each broker in the first row to the server that it is connected to."""
+    """Draw the lines between the ZooKeeper servers. Also draw a line from each broker in the first row to its ZooKeeper server."""
     servers = {place.node.node_id: place for place in layout.hexes if place.node.is_zookeeper}
     painter.setBrush(Qt.BrushStyle.NoBrush)
     painter.setPen(pen(theme.line, tokens.STROKE_CARD))
@@ -61,7 +61,7 @@ def draw_server(painter: QPainter, place: HexPlace, model: ClusterModel, theme: 
 
 
 def session_area(card: CardPlace) -> QRectF:
-    """The area of the session marker, on the top edge of a card."""
+    """Return the rectangle for the ZooKeeper session marker, which is drawn on the top edge of a card."""
     return QRectF(card.rect.left() + CARD_PADDING - 4, card.rect.top() - SESSION_SIZE[1] / 2 - 2, *SESSION_SIZE)
 
 

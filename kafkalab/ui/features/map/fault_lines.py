@@ -166,7 +166,7 @@ def _between_hexagons(places: Mapping[int, _Anchor], origin: _Anchor, other: _An
 
 def _hexagon_to_card(origin: _Anchor, other: _Anchor, counts: dict[tuple[int, int], int]) -> Course:
     hexagon, card = (origin, other) if origin.is_hexagon else (other, origin)
-    # Space the lines along the card's edge in the same order as their starting points, so that they do not cross.
+    # Spread the lines out along the card's edge. To keep them from crossing, arrange them in the same order as their starting points.
     away = hexagon.rect.center().x() - card.rect.center().x()
     side = 0 if abs(away) < 1 else 1 if away > 0 else -1
     key = (id(card), side)

@@ -305,7 +305,7 @@ def _place_cards(
     top: float,
     room: float,
 ) -> float:
-    """Choose the least compact row layout that fits, then position the cards. Returns the bottom edge of the lowest card."""
+    """Choose the most spacious row layout that fits, then position the cards. Returns the y coordinate of the lowest card's bottom edge."""
     counts = {topic.name: _hosted_max(topic, brokers) for topic in topics}
     shown = list(topics)
     least, head, gap, foot = RowMode.CHIPS, CARD_HEAD, ROW_GAP, CARD_FOOT

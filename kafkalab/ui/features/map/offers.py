@@ -25,7 +25,7 @@ from kafkalab.ui.widgets.actions import Action
 TOUR: Final = "offers/tour"
 CONNECT: Final = "offers/connect"
 KILL: Final = "offers/kill"
-"""These three suggestion ids are also used as keys in the settings file."""
+"""The three constants above identify suggestions, and also serve as keys in the settings file."""
 DISMISS: Final = "offers/dismiss"
 DEMO_PREFIX: Final = "demo-"
 _ACTIONS: Final = {TOUR: "help.tour", CONNECT: "clients.connect"}
@@ -39,8 +39,8 @@ def is_own_cluster(context: WindowContext) -> bool:
 def with_offers(notice: Notice | None, offered: Notice | None) -> Notice | None:
     """Combine the cluster's notice with the suggestions for new users.
 
-    If the notice has its own action links, it is shown alone. Otherwise, the suggestions are appended to the notice. For example, they are
-    appended to the warning about an overloaded machine, which has no links.
+    A notice that has its own action links is shown without the suggestions. If the notice has no links, the suggestions are appended to it.
+    The overloaded machine warning is an example of a notice without links.
     """
     if notice is None or offered is None or notice.actions:
         return notice or offered

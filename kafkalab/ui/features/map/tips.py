@@ -81,7 +81,7 @@ def _fault_lines(model: ClusterModel, node_id: int) -> list[str]:
 
 
 def topic_tip(topic: Topic) -> str:
-    """Build the tooltip for a topic, with its partition count and full name. The name on the card may be truncated."""
+    """Build the tooltip for a topic. It shows the partition count, and also the full name in case the name on the card is truncated."""
     return f"{topic.name} · {trn('{n} partition', '{n} partitions', len(topic.partitions))}"
 
 

@@ -149,9 +149,7 @@ class Tour(QDockWidget):
             self._context.gateway.do(call("restart", self._killed.pop()))
 
     def _finished(self, result: CommandResult) -> None:
-        """Track which nodes have been killed and restarted. This includes commands that the user ran from the menus or the
-        command palette.
-        """
+        """Track which nodes have been killed and restarted, even if the user did this from the menus or the command palette."""
         name, node_id = result.command.name, result.command.link.node_id
         if result.ok and name == "kill" and node_id not in self._killed:
             self._killed.append(node_id)

@@ -19,8 +19,8 @@ from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painting import colour
 
 EMPTY_FETCHES_MAX: Final = 100.0
-"""Replication traffic up to this rate, in bytes per second, counts as idle. The rate is never zero, because followers send Fetch requests
-even when there is no new data.
+"""The highest rate, in bytes per second, at which replication traffic counts as idle. Idle traffic never drops to zero, because followers
+send Fetch requests even when there is no new data.
 """
 SLOT_PX: Final = 7.0
 """The spacing between the connection lines where they meet a broker's card."""
@@ -182,8 +182,8 @@ def peer_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
 
 
 def _detour(start: float, end: float, y: float, depth: float) -> Course:
-    """Return an arc that connects two cards by passing underneath the cards between them. ``start`` and ``end`` are the positions of the
-    two card edges that face each other.
+    """Return an arc that connects two cards and passes below any cards in between. ``start`` and ``end`` are the x coordinates of the two
+    cards' facing edges.
     """
     inset = copysign(DOT_PX + depth, end - start)
     start, end = start - inset, end + inset

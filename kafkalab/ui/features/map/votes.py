@@ -43,6 +43,6 @@ def draw_votes(painter: QPainter, layout: StageLayout, quorum: Quorum, now_ms: f
         painter.setPen(pen(tone, tokens.STROKE_RING, (3.0, 3.0) if vote.pre_vote else ()))
         painter.drawPolyline([QPointF(*course.at(tail + (head - tail) * piece / 6)) for piece in range(7)])
         words = f"{'✓' if vote.granted else '✕'} {vote.epoch}"
-        # Put the text next to the middle of the line. At the end of the line, the text would be hidden by the candidate's hexagon.
+        # Place the text near the midpoint of the line. If it were at the end, the candidate's hexagon would hide it.
         x, y = course.at((tail + head) / 2)
         draw_text(painter, line_rect(x - 20, max(y - 10, 8), 40, 14), words, mono_font(10), tone, CENTRE, elide=False)

@@ -1,4 +1,4 @@
-"""The Migration tab. It shows where the metadata is currently stored, the migration controls, and the stages of the migration."""
+"""The Migration tab. It shows the migration stages, the migration controls, and where the metadata is currently stored."""
 
 from __future__ import annotations
 

@@ -122,8 +122,8 @@ def _confirm_removal(context: WindowContext, order: Order) -> None:
     from kafkalab.ui.shell.changes.change_dialog import confirm
 
     if (node := context.cluster.nodes.get(order.asked.values["node_id"])) is None:
-        # Reject the unknown id here instead of letting the cluster do so. It could belong to a new broker that the UI has not seen yet,
-        # which would then be removed without confirmation.
+        # Do not send an unknown node id to the cluster. The id could belong to a new broker that the UI has not seen yet, and the cluster
+        # would then remove that broker without the user's confirmation.
         context.tell(tr("There is no node {node_id}.").format(node_id=order.asked.values["node_id"]), error=True)
     elif not node.is_controller:
         RemoveBrokerDialog(context, node).open()

@@ -39,8 +39,8 @@ def _activity(program: ProgramStatus) -> str:
 
 
 class ProgramsView(StageView):
-    """The Built-in clients tab. It displays the status that the clients themselves report, and ignores all cluster changes except updates
-    to the record ledger.
+    """The Built-in clients tab, which displays the status that the clients themselves report. The only cluster changes that affect this tab
+    are ledger updates.
     """
 
     PARTS = (Part.LEDGER,)

@@ -1,4 +1,4 @@
-"""When the user opens a recording of a failed test, shows the application that was involved in the failure."""
+"""Shows the application that was involved in a test failure when the user opens the test's recording."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from kafkalab.ui.shell.parts.stage import CLIENT
 def involved_application(cluster: ClusterModel) -> Application | None:
     """Return the application that was most likely involved in a test failure, based on its warnings and errors.
 
-    If none of the applications has a problem but the cluster does, return None. If there are no problems at all, return the application
+    Return None if only the cluster itself has a problem. If neither the cluster nor any application has a problem, return the application
     that ran last.
     """
     hit_by_rule = {hit.application for hit in cluster.events.find(RuleHit)}

@@ -12,8 +12,8 @@ from kafkalab.ui.widgets.basic import Completer
 
 
 class FieldCompleter(Completer):
-    """Autocompletes field names in the record filter. A partially typed filter matches no records, so the completer remembers the topic's
-    field names from earlier queries.
+    """Autocompletes field names in the record filter. The names are remembered from earlier queries on the topic, because a half-typed
+    filter returns no records to take them from.
     """
 
     def __init__(self, field: QLineEdit, records: RecordsModel) -> None:

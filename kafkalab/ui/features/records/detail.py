@@ -31,8 +31,8 @@ _CONTROLS_AS_DOTS: Final = {code: "·" for code in range(0x20) if chr(code) not 
 
 
 class RecordDetail(QWidget):
-    """Shows one record. When another record is selected, the view stays on the same section (such as the key or the value) and the same
-    display format, if possible.
+    """Shows one record. When the user selects another record, the view tries to keep the same section (such as the key or the value) and
+    the same display format.
     """
 
     def __init__(self, *buttons: QWidget) -> None:

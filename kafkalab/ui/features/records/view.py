@@ -164,7 +164,7 @@ class RecordsView(StageView):
         return self.bar.topic, topic.topic_id if topic else None, self.bar.partition, bool(self._context.gateway.access().bootstrap_servers)
 
     def _newer_offsets(self) -> int:
-        """Return how far the end offsets of the listed partitions have advanced in total since the query ran."""
+        """Return how far the end offsets have advanced since the query ran, summed over the listed partitions."""
         records, topic = self.records, self._context.cluster.topics.get(self.bar.topic)
         if (
             topic is None

@@ -140,7 +140,7 @@ class RequestDetail(QWidget):
 
     def _highlight_field(self, position: int) -> None:
         path = path_at(self.messages[self._side].fields, position)
-        # Select the key or value as a whole. All fields decoded from it have the same byte range, so a byte position cannot identify a
-        # single field.
+        # Select the entire record key or value. Its decoded fields all map to the same byte range, so the byte position does not tell them
+        # apart.
         depth = next((at + 1 for at, node in enumerate(path) if node.record is not None and node.name in ("key", "value")), len(path))
         self.trees[self._side].choose(path[:depth])

@@ -1,4 +1,4 @@
-"""Exports the listed requests to a file in the background, and the sequence diagram to an image."""
+"""Exports the request list to a file, using a background job. Also exports the sequence diagram as an image."""
 
 from __future__ import annotations
 

@@ -29,7 +29,7 @@ _KEYS: Final = {
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. Reading the captured requests and importing most modules are deferred until a request list is first shown."""
+    """Install the feature. It does not read the captured requests or import most of its modules until a request list is first shown."""
     requests = _Requests(context)
     context.add_page(
         Page(REQUESTS, tr("Requests"), requests.heading, order=40, buttons=["requests.export"], primary="rules.add", help_page=HELP_PAGE)

@@ -33,7 +33,7 @@ EXAMPLES: Final = {
     "acks=0": translatable("Any field in a request or response"),
     "record:*": translatable("Text in a key or value"),
 }
-"""Example filters. If an example ends with ``*``, the ``*`` is selected on insertion so that the user can type over it."""
+"""Example filters. When the user inserts an example that ends with ``*``, the ``*`` is selected so that typing replaces it."""
 
 
 class _Field(FilterField):
@@ -79,7 +79,7 @@ class FilterBar(QWidget):
         self.show_picked("")
 
     def show_picked(self, title: str) -> None:
-        """Show the title of the item being traced in place of the filter. An empty title restores the filter."""
+        """Replace the filter field with the title of the traced item. If the title is empty, show the filter field again."""
         self.title.set_text(title)
         for widget in (self.field, self.examples, self.back, self.title):
             widget.setVisible(bool(title) == (widget in (self.back, self.title)))

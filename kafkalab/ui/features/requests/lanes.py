@@ -30,8 +30,8 @@ LANE_WIDTH_MIN: Final = 100
 LOST_GAP: Final = 40
 """In the sequence diagram, the arrow of an undelivered response stops this many pixels short of the client."""
 LOOK_BACK_ROWS: Final = 2_000
-"""A response in the visible area may belong to a request that has scrolled out of view. This limits how many rows back to look for such
-requests. Responses to older requests are not drawn.
+"""How many rows above the visible area to search for requests. A visible response may belong to a request that has scrolled out of view. If
+the request is further back than this, its response is not drawn.
 """
 _WITHOUT_ANSWER_LINE: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.NOT_EXPECTED})
 _DASHES: Final = (4.0, 3.0)
@@ -53,8 +53,8 @@ class MessageLine(NamedTuple):
 
 
 def lines_of_page(rows: Sequence[Row], top: int, count: int, *, is_last: bool, selected: int = -1) -> list[MessageLine]:
-    """Return the ``count`` messages to draw on one page of the sequence diagram, starting with the request in row ``top``. If ``is_last``
-    is set, return the last messages instead. The selected request is always included if its row is on the page.
+    """Return the ``count`` messages for one page of the sequence diagram. The page starts with the request in row ``top``, or ends with the
+    last message if ``is_last`` is set. The selected request is always included if its row is on the page.
     """
     if not rows:
         return []
@@ -74,8 +74,8 @@ def lines_of_page(rows: Sequence[Row], top: int, count: int, *, is_last: bool, s
 
 
 def _first_line(rows: Sequence[Row], place: int) -> MessageLine:
-    """Return the first message to draw for a captured row. This is normally the request, but a ZooKeeper watch event has only a message
-    from the server to the client.
+    """Return the first message to draw for a captured row. This is normally the request. A ZooKeeper watch event has no request, so the
+    server's notification is returned instead.
     """
     return MessageLine(rows[place].arrived_ms, place, rows[place].api_key == ZOOKEEPER_EVENT)
 

@@ -21,7 +21,7 @@ from kafkalab.ui.shell.services.requests import Picked
 
 ROWS_PER_STEP: Final = 100
 NEAR_ROWS: Final = 1_000
-"""This many rows before and after the selected row are searched first, to give a quick initial result."""
+"""The number of rows to search first on each side of the selected row. Searching nearby rows gives a quick initial result."""
 PAUSE_S: Final = 0.5
 PAUSE_PER_WORK: Final = 10
 

@@ -130,8 +130,8 @@ class RequestsTable(RowTable):
         self._show(self._requests.rows, len(self._requests.rows))
 
     def _default_top_row(self, rows: list[Row]) -> int:
-        """Return the index of the first visible row, chosen so that the selected row is centered. If nothing is selected, the index is
-        chosen so that the newest row is visible.
+        """Return the index of the row to show at the top of the view. The result centers the selected row, or keeps the newest row visible
+        if nothing is selected.
         """
         return len(rows) if self.selected is None else place_of(self.selected, rows) - self._rows_per_page() // 2
 
@@ -181,7 +181,7 @@ class RequestsTable(RowTable):
     # --- Qt --------------------------------------------------------------------------------------
 
     def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
-        # Omit the standard table menu entries, because they would read the whole table while its rows are changing.
+        # Omit the standard context menu actions for tables. Those actions read every row, and the rows in this table keep changing.
         if index.isValid():
             menu.addAction(tr("Copy row"), partial(copy_rows, self))
             if not self.has_lanes:

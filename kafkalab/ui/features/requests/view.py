@@ -36,8 +36,8 @@ from kafkalab.ui.widgets.saving import PROGRESS_AFTER_MS
 
 FOLLOW_ACTIONS: Final = ("requests.follow_record", "requests.follow_rebalance", "requests.follow_transaction")
 LIST_SHARES: Final = ((53, 47), (66, 34))
-"""The heights of the request table and the detail view, as percentages of the total height. The first pair applies to the list, and the
-second to the sequence diagram.
+"""The heights of the request table and the detail view, as percentages of the total height. The first pair of values is used in list mode,
+and the second in sequence diagram mode.
 """
 
 
@@ -142,8 +142,8 @@ class RequestsView(QWidget):
             self._feed.serve(self._listing)
 
     def _reset_rows(self) -> None:
-        """Discard all rows after the user jumps to another point in time. Even the visible rows are discarded, because those requests may
-        not have been sent by then.
+        """Discard all rows after the user jumps to another point in time. This includes the visible rows, because they may show requests
+        that were sent after that time.
         """
         self._shown = None
         if self.picking is None:

@@ -22,7 +22,7 @@ from kafkalab.ui.theme.plain_text import caption, visible_lines
 
 
 class Victim(NamedTuple):
-    """The target of an injected fault, expressed as conditions that match the requests of a client or group."""
+    """The client or group that a fault targets. It is expressed as a set of conditions that match the target's requests."""
 
     usual: Rule
     """A template for a fault injection rule. It matches the requests that the target typically sends, but does not specify a fault."""
@@ -31,8 +31,8 @@ class Victim(NamedTuple):
 
 
 def of_group(cluster: ClusterModel, group: Group) -> Victim:
-    """Build the rule conditions for injecting a fault into a group. The leader change fault is a special case, because it acts on Fetch
-    requests, which carry no group id. It targets the first member with assigned partitions instead.
+    """Build the rule conditions for injecting a fault into a group. The fault that simulates a leader change cannot match on the group id,
+    because it acts on Fetch requests, which do not carry one. Instead, it targets the first member that has assigned partitions.
     """
     own = {"group": group.group_id}
     if group.is_share_type:
@@ -85,7 +85,9 @@ def _topics(entry: ClientEntry) -> set[str]:
 
 
 def _distinguishing_topic(cluster: ClusterModel, entry: ClientEntry) -> str | None:
-    """Find a topic that distinguishes this client from the application's other producers or consumers that have the same client id."""
+    """Find a topic that only this client uses. The topic distinguishes the client from the application's other producers or consumers with
+    the same client id.
+    """
     used_by_others: set[str] = set()
     for other in entries_of(cluster, entry.key.application):
         is_alike = other.key.client_id == entry.key.client_id and bool(other.writes) == bool(entry.writes)
@@ -123,7 +125,9 @@ def _client_title(entry: ClientEntry) -> str:
 
 
 def fill_application_menu(context: WindowContext, menu: QMenu, name: str) -> None:
-    """Add the faults for a whole application. If it has several clients, also add a submenu for each client."""
+    """Add menu items for the faults that affect a whole application. If the application has several clients, also add a submenu for each
+    client.
+    """
     cluster = context.cluster
     fill_menu(context, menu, of_application(cluster, name))
     clients = {_client_title(entry): entry for entry in _active_clients(cluster, name)}
@@ -135,7 +139,7 @@ def fill_application_menu(context: WindowContext, menu: QMenu, name: str) -> Non
 
 
 def fill_menu(context: WindowContext, menu: QMenu, victim: Victim) -> None:
-    """Add the preset faults, a breakpoint, and an entry that opens the rule dialog."""
+    """Add menu items for injecting the preset faults, setting a breakpoint and opening the rule dialog."""
     for name, classic in CLASSICS.items():
         if name in victim.classics:
             rule = replace(classic.rule, times=1, **victim.classics[name])

@@ -39,9 +39,7 @@ _EFFECTS: Final[Mapping[Effect, tuple[str, Mapping[str, Any]]]] = {
     Effect.EXPIRE: (translatable("Expire the member's session"), {"expire": True}),
     Effect.FENCE: (translatable("Fence the producer"), {"fence": True}),
 }
-"""Maps each kind of injected fault to its title and the rule fields that it sets. Where these fields include an error code, the code is
-valid for every API.
-"""
+"""Maps each kind of injected fault to its title and the rule fields that it sets. All error codes used here are valid for every API."""
 
 
 class RuleDialog(ChangeDialog):

@@ -125,8 +125,8 @@ def _add_actions(context: WindowContext) -> None:
 
 
 def _add_inject_action(context: WindowContext) -> None:
-    """Add the *Inject fault…* action. In context menus, it appears as a submenu. Its button and its command palette entry open the same
-    menu as a popup.
+    """Add the *Inject fault…* action, which opens a menu of faults. In a context menu, the faults appear as a submenu. From the button or
+    the command palette, they appear as a popup.
     """
     menu = QMenu(context.window, toolTipsVisible=True)
 

@@ -199,7 +199,9 @@ class HeldView(StageView):
         column.addWidget(self.empty)
 
     def await_request(self) -> None:
-        """Move the keyboard focus to the next request that gets paused, unless the user has moved the focus in the meantime."""
+        """The next time a rule pauses a request, give that request the keyboard focus. Skip this if the user has moved the focus in the
+        meantime.
+        """
         self._is_awaited = True
         self.setFocus()
         self._focus_editor()
@@ -212,7 +214,8 @@ class HeldView(StageView):
         super().refresh()
         cluster = self._context.cluster
         rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
-        # Also check the live model. Otherwise, rewinding would discard the user's edits to a request that is still paused.
+        # Keep the editor for any request that is still held in the live cluster. Otherwise, rewinding would discard the user's edits to
+        # that request.
         for gone in self._editors.keys() - {
             held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()
         }:
@@ -247,8 +250,8 @@ class HeldView(StageView):
 
     def _leave_editor(self) -> None:
         if self.editor is not None:
-            # Take the focus away from the editor before hiding it. If Qt moved the focus automatically, a key press meant for this request
-            # could release the next request.
+            # Move the focus out of the editor before hiding it. Otherwise, Qt would choose where the focus goes, and a key press meant for
+            # this request could release the next request.
             if self.editor.isAncestorOf(self.window().focusWidget()):
                 self.setFocus()
             self.editor.hide()

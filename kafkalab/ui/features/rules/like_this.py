@@ -41,7 +41,7 @@ def add_request_actions(context: WindowContext) -> None:
 
 
 def _matching_rule(context: WindowContext, **effect: Any) -> Rule:
-    """Build a fault injection rule that matches the next request similar to the selected request.
+    """Build a fault injection rule that is triggered the next time a request like the selected one arrives.
 
     :raises ValueError: if no such rule can be built. The message explains why.
     """

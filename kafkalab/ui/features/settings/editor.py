@@ -1,5 +1,5 @@
-"""The shared config editor. It consists of a config table, an input for the selected config, and a second table placed alongside
-or below.
+"""A reusable config editor. It has a table of configs and an input field for the selected config. A second table appears next to or below
+them.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from kafkalab.ui.widgets.basic import completer, label, set_role
 
 ASK_INTERVAL_S: Final = 5.0
 STACKED_FROM: Final = 420
-"""The two tables are stacked vertically only if the editor is at least this tall."""
+"""The minimum height that the editor needs to stack the two tables vertically."""
 _SOURCES: Final[dict[int, str]] = {
     ConfigSource.TOPIC_CONFIG: translatable("this topic"),
     ConfigSource.DYNAMIC_BROKER_CONFIG: translatable("one broker"),
@@ -110,7 +110,7 @@ class SettingsEditor(StageView):
         raise NotImplementedError
 
     def _preview(self, value: str | None) -> str:
-        """Preview a new value for the selected config. Returns a description of any data loss."""
+        """Preview a new value for the selected config. If the value would cause data loss, return a description of what would be lost."""
         return "" if value is None else loss_by(self._context, self._topic, self._settings, {self._name: value})
 
     def _arrange(self, *, is_stacked: bool) -> None:

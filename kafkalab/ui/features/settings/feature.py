@@ -14,12 +14,12 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def can_upgrade(context: WindowContext) -> bool:
-    """Whether the cluster can be upgraded, which requires that it supports feature levels and is managed by KafkaLab."""
+    """Whether the cluster can be upgraded. The cluster must support feature levels and be managed by KafkaLab."""
     return context.cluster.attachment is None and context.cluster.has_quorum and not context.cluster.has_ensemble
 
 
 def install(context: WindowContext) -> None:
-    """Add the config tabs, and require confirmation for text commands that would delete records by changing a config."""
+    """Add the config tabs. Also make text commands ask for confirmation if a config change would delete records."""
 
     def of_topic() -> QWidget:
         from kafkalab.ui.features.settings.topic_tab import TopicSettings

@@ -1,5 +1,5 @@
-"""Asks for confirmation before config changes that delete records, and provides undo for config changes. In this module, ``topic=None``
-refers to the cluster-wide configs.
+"""Asks the user to confirm any config change that would delete records. Also implements undo for config changes. In this module,
+``topic=None`` refers to the cluster-wide configs.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def alteration(topic: str | None, changes: Changes) -> Call:
 
 
 def ask_to_alter(context: WindowContext, order: Order) -> None:
-    """Ask for confirmation if the new configs would delete records. The current configs are fetched first to determine this."""
+    """Ask for confirmation if the new configs would cause records to be deleted. This requires fetching the current configs first."""
     topic, config = order.asked.values.get("name"), order.asked.values["config"]
     changes: Changes = {name: None if value is None else str(value) for name, value in config.items()}
 
@@ -60,7 +60,7 @@ def ask_to_alter(context: WindowContext, order: Order) -> None:
 
 
 def loss_by(context: WindowContext, topic_name: str | None, settings: Mapping[str, Setting], changes: Changes) -> str:
-    """Describe the data that the config changes would delete. Empty if there is none."""
+    """Describe the data that the config changes would delete. The result is empty if nothing would be deleted."""
     cluster, new = context.cluster, _effective_values(settings, changes)
     if (topic := cluster.topics.get(topic_name or "")) is None:
         words = (risk_words(name, settings[name].value or "", value) for name, value in new.items())

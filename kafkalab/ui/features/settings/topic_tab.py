@@ -1,4 +1,4 @@
-"""The topic config tab. It also shows which segments retention will delete next."""
+"""The tab that shows a topic's configs, and which segments will be deleted next under the retention policy."""
 
 from __future__ import annotations
 

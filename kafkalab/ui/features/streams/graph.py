@@ -19,7 +19,7 @@ PROCESSORS_MAX: Final = 1_000
 """Above this number of processors, only the sub-topologies are drawn, because a full layout would block the UI."""
 ANY: Final = "any"
 GLOBAL: Final = "global"
-"""Ids for the two sections of the graph that are not sub-topologies. ``ANY`` contains the items whose sub-topology is unknown, and
+"""The ids of two special sections of the graph, which are not sub-topologies. ``ANY`` contains the items whose sub-topology is unknown.
 ``GLOBAL`` contains the global stores.
 """
 

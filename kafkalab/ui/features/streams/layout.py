@@ -4,8 +4,8 @@ Each column is divided into horizontal layers. A node's layer is the length of t
 layers gets a waypoint in each of them, so that it never crosses a node. The layout then makes alternating downward and upward passes, which
 move each node toward the mean position of its neighbors.
 
-Edges that lead backward or to another column are routed around the columns. They run to the bottom of their column, up through the space
-between the columns, and then horizontally above the columns.
+Backward edges and edges between columns take a detour. Such an edge first runs down to the bottom of its column. It then runs up through
+the gap between the columns, and finally across the top.
 """
 
 from __future__ import annotations
@@ -24,10 +24,10 @@ NODE_WIDTH: Final = 232
 LINE_HEIGHT, TWO_LINES_HEIGHT = 24, 38
 GAP: Final = 16
 LABEL_GAP: Final = 30
-"""The gap between two layers when an edge between them is labeled with its rate and lag."""
+"""The gap to leave between two layers of the graph if an edge between them needs room for a rate and lag label."""
 SLOPE_MIN, SLOPE_GAP_MAX = 1 / 6, 56
-"""Limits for widening the gap between two layers. A wider gap makes the edges steeper, which helps because nearly horizontal edges are hard
-to tell apart.
+"""Nearly horizontal edges are hard to tell apart. The gap between two layers is therefore widened until every edge has a slope of at least
+``SLOPE_MIN``. The gap never grows beyond ``SLOPE_GAP_MAX``.
 """
 TITLE_HEIGHT: Final = 26
 LANE: Final = 6
@@ -40,7 +40,9 @@ straight.
 Point = tuple[float, float]
 Edge = tuple[GraphNode, GraphNode]
 _Slot = GraphNode | tuple[GraphNode, int]
-"""An item in a layer: either a node, or a (target node, layer) waypoint shared by all edges to that target."""
+"""An item in a layer, which is either a node or a waypoint. A waypoint is a (target node, layer) pair. All edges to the same target share
+one waypoint per layer.
+"""
 
 
 class NodeBox(NamedTuple):

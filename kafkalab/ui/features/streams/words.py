@@ -1,4 +1,4 @@
-"""Builds the text that describes a Streams application's topology nodes and tasks in the diagrams and the table. Does not use Qt."""
+"""Builds the text that the diagrams and the table show for a Streams application's topology nodes and tasks. Does not use Qt."""
 
 from __future__ import annotations
 

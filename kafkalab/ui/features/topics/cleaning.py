@@ -14,8 +14,8 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def add_cleaning_actions(context: WindowContext, why_no_topic: Callable[[], str]) -> None:
-    """Add the *Roll now* and *Clean now* actions. Some preconditions can be checked only by the broker, such as whether there is anything
-    to clean. If such a check fails, the command reports an error.
+    """Add the *Roll now* and *Clean now* actions. Some preconditions, such as whether there is anything to clean, can be checked only by
+    the broker. If such a check fails, the command reports an error.
     """
 
     def partition() -> int | None:

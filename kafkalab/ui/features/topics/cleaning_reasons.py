@@ -1,4 +1,4 @@
-"""Explains why compaction or retention has not run on a replica yet. The broker reports the cleaner's status."""
+"""Explains why compaction or retention has not run on a replica yet, based on the log cleaner status that the broker reports."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.theme.formats import format_bytes
 
 CENTURY_MS: Final = 100 * 365 * 86_400_000
-"""Log cleanup delays of about a century or more are treated as "never". Kafka's configs for these delays have no special value for "never",
-so users set a huge number instead.
+"""A log cleanup delay of about a century or more is treated as "never". Kafka has no special value that means "never" for these delays, so
+users set a huge number instead.
 """
 
 

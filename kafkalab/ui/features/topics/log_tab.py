@@ -70,7 +70,9 @@ class TopicView(StageView):
         self.segments.show_partition(None if lane is None else self._context.cluster.partition(*lane.lane.partition))
 
     def go_to(self, partition: int, offsets: range | None) -> None:
-        """Show one partition's replicas, or all partitions. If ``offsets`` is given, zoom to that range."""
+        """Show the replicas of the given partition, or show all partitions if ``partition`` is ``ALL``. If ``offsets`` is given, zoom to
+        that range.
+        """
         self._sync_topic()
         self._number, selection = partition, self._context.selection
         if selection.link is not None and selection.link.topic_partition is not None:

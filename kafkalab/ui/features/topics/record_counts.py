@@ -21,8 +21,8 @@ class RecordCount(NamedTuple):
 def count_records(topic: Topic, *, may_be_compacted: bool) -> RecordCount:
     """Count a topic's committed records.
 
-    :param may_be_compacted: if True, assume that a partition may have been compacted when its segments are unknown. External clusters never
-        report their segments.
+    :param may_be_compacted: if True, a partition with no segment information is treated as possibly compacted. External clusters never
+        provide segment information.
     """
     records, is_upper_bound = -1, False
     for partition in topic.partitions.values():

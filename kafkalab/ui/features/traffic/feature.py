@@ -1,4 +1,4 @@
-"""Adds the demo traffic actions, and the traffic controls in the inspector and in a dialog."""
+"""Adds the actions and controls for demo traffic. The controls appear in the inspector and in a dialog."""
 
 from __future__ import annotations
 

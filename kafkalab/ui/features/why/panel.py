@@ -31,8 +31,8 @@ from kafkalab.ui.widgets.painting import colour, pen
 DOT: Final = QPointF(8, 13)
 DOT_RADIUS: Final = 3.5
 REPORTED_WITHIN_MS: Final = 600.0
-"""When the user clicks an explanation step that has no corresponding event, the UI seeks to this many ms after the step. The effect of such
-a step is not visible until the next periodic telemetry update.
+"""Some explanation steps have no corresponding event, so their effect is not visible until the next periodic telemetry update. When the
+user clicks such a step, the UI seeks this many milliseconds past it.
 """
 
 
@@ -173,7 +173,7 @@ class WhyPanel(StageView):
             show_log(context, thing.topic, thing.partition, thing.offsets)
         elif (link := link_of(context.cluster, thing)) is not None:
             context.show_link(link)
-        # Show this panel again, because the selection change replaced it in the inspector.
+        # Changing the selection replaced the inspector's content, so show this panel again.
         context.inspector.show_detail(self)
         row.setFocus()
 

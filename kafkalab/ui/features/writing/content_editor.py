@@ -45,7 +45,7 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
             text = json_beginning(decoded.data, EDITED_LENGTH_MAX + 1, indent=2)
         line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
-        # The decoder falls back to hex if the decoded text could not be converted back to bytes, for example for Protobuf data without a
+        # Show the content as hex if the decoded text would not convert back to the same bytes. One example is Protobuf data without a
         # schema.
         if kind is FormatKind.HEX or _CHANGED_BY_QT.search(shown.text):
             shown = Typed(HEX.decode(content).text, HEX.choice)
@@ -71,7 +71,9 @@ class _TextEdit(QPlainTextEdit):
 
 
 class ContentEditor(QWidget):
-    """Validates the text in the background, and shows its encoded size or the error."""
+    """An editor for a record's key or value. It validates the text in the background, and shows either the encoded size or a validation
+    error.
+    """
 
     changed = Signal()
 

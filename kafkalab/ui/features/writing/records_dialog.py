@@ -42,7 +42,7 @@ class RecordsDialog(FormDialog):
         self.deleteLater()
 
     def conclude(self, text: str, role: str) -> None:
-        """Report the outcome. If the dialog is hidden, it is shown again only when an error occurred."""
+        """Report the outcome. If an error occurred while the dialog was hidden, show the dialog again."""
         if role == "error":
             self.show()
         elif self.isHidden():

@@ -114,7 +114,8 @@ class SendingDialog(RecordsDialog):
             self._update_topic_choices(self.topic.currentText())
 
     def _update_topic_choices(self, chosen: str) -> None:
-        # Keep a deleted topic selected, so that records are not accidentally sent to an adjacent topic in the list.
+        # Keep the topic selected even if it has been deleted. Otherwise, records could accidentally be sent to an adjacent topic in the
+        # list.
         names = {name for name, topic in self.context.cluster.topics.items() if not topic.internal} | {chosen}
         self.topic.offer(sorted(names - {""}), chosen)
 

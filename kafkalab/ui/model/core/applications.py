@@ -92,9 +92,7 @@ class Application:
 
     @property
     def has_exited(self) -> bool:
-        """Whether the application is known to have exited. This requires ``summary``, because closed connections alone do not prove that
-        the process has exited.
-        """
+        """Whether the application is known to have exited. Closed connections alone do not prove this, so ``summary`` must also be set."""
         return not self.is_running and self.summary is not None
 
     @property

@@ -108,4 +108,4 @@ class QuorumElection:
     epoch: int
     votes: tuple[int, ...]
     cause: str
-    gap_ms: float = -1.0  # time without an active controller before this election; -1 if none was observed
+    gap_ms: float = -1.0  # how long the cluster had no active controller before this election; -1 if no such gap was observed

@@ -1,6 +1,7 @@
 """The nodes, partitions, clients and groups of the cluster.
 
-The components of ``ClusterModel`` own and modify these objects. Views only read them, and store a ``Link`` instead of the object itself.
+The components of ``ClusterModel`` own and modify these objects. Views only read them. A view that needs to remember an object stores a
+``Link`` to it instead of a direct reference.
 """
 
 from __future__ import annotations
@@ -222,12 +223,13 @@ class Partition:
     recovering: bool = False  # the leader was elected uncleanly and has not recovered yet
     election: LeaderElection | None = None  # the latest observed election
     elected_at_ms: float = -1.0  # when the current leader was elected; -1 if the election was not observed
-    leader_lost_at_ms: float = -1.0  # When the leader's node became unavailable, or -1 if the leader is available or has been replaced.
+    # The time at which the leader's node became unavailable; -1 if the leader is available or has been replaced.
+    leader_lost_at_ms: float = -1.0
     is_leader_unaware: bool = False  # the broker that was elected leader is running but has not taken over yet
-    # When uncommitted records started waiting for the high watermark to advance, or -1 if all records are committed.
+    # The time at which uncommitted records started waiting for the high watermark to advance, or -1 if all records are committed.
     uncommitted_since_ms: float = -1.0
     is_stalled: bool = False  # records have remained uncommitted long enough to affect producers
-    awaited_offset: int = -1  # commit latency is the time until the high watermark reaches this offset; -1 if not measuring
+    awaited_offset: int = -1  # the offset that the high watermark must reach to complete a commit latency measurement; -1 if not measuring
     awaited_since_ms: float = -1.0
     slow_commit_ms: float = 0.0  # duration of the latest commit if it was slow, otherwise 0
     slow_commit_at_ms: float = -1.0

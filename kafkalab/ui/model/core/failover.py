@@ -22,8 +22,8 @@ from kafkalab.ui.theme.formats import format_ms
 BANDS_PER_ROW_MAX: Final = 128
 MARKS_MAX: Final = 256
 ELECTIONS_WINDOW_MS: Final = 1_000.0
-"""Leader elections within this time after a broker is fenced are assumed to result from the fencing. The failover view shows the number of
-these elections on the marker for the fenced broker.
+"""A leader election is attributed to the fencing of a broker if it follows within this time. The failover view shows the number of such
+elections on the fenced broker's marker.
 """
 FIRST_WRITE_WINDOW_MS: Final = 10_000.0
 
@@ -104,7 +104,7 @@ class FailoverHistory:
         self._fencing: Mark | None = None
         self._fencing_words = ""
         self._elections = 0
-        self._written: tuple[float, float] | None = None  # when the first and the last of the new leaders started acknowledging writes
+        self._written: tuple[float, float] | None = None  # the earliest and latest times at which a new leader acknowledged its first write
 
     def take_changed(self) -> bool:
         """Whether anything changed since the last call."""
@@ -114,8 +114,8 @@ class FailoverHistory:
     # --- bands ---------------------------------------------------------------------------------
 
     def lead(self, tp: TopicPartition, leader: int, epoch: int, at_ms: float) -> float:
-        """Record a partition's new leader, or -1 for no leader. Returns how long the partition was without a leader, or -1 if no leaderless
-        period just ended.
+        """Record a partition's new leader, or -1 for no leader. If the partition has just regained a leader, return how long it was
+        leaderless. Otherwise, return -1.
         """
         row = self.bands.get(tp)
         if row is None:
@@ -165,8 +165,8 @@ class FailoverHistory:
         return _extend(self.quorum, leader, epoch, at_ms)
 
     def lead_row(self, row: list[Band], leader: int | None, epoch: int, at_ms: float) -> None:
-        """Record that a node took over a cluster-wide role, such as the controller. ``row`` is the history of that role, and stays empty
-        until the first leader is elected. Pass None as ``leader`` if a migration removed the role.
+        """Record that a node took over a cluster-wide role, such as the controller role. ``row`` lists the nodes that have held the role,
+        and is empty until the first election. Pass None as ``leader`` if the role no longer exists after a migration.
         """
         is_open = bool(row) and row[-1].end_ms < 0
         if leader is None and is_open:
@@ -237,8 +237,8 @@ class FailoverHistory:
         self._changed = True
 
     def mark_fenced(self, at_ms: float, words: str, link: Link) -> None:
-        """Add an event marker for a fenced broker. Its label is updated later to show the resulting leader elections and when writes
-        resumed.
+        """Add an event marker for a fenced broker. The marker's label is updated later with the resulting leader elections and the time at
+        which writes resumed.
         """
         self._fencing = self.mark(at_ms, words, Tone.WARN, link)
         self._fencing_words = words
@@ -246,8 +246,8 @@ class FailoverHistory:
         self._written = None
 
     def count_election(self, at_ms: float) -> None:
-        """Count a leader election. If a broker was fenced shortly before, the election is added to the total shown on that broker's
-        marker.
+        """Count a leader election. If the election closely follows the fencing of a broker, it is included in the election count on that
+        broker's marker.
         """
         mark = self._fencing
         if mark is not None and 0 <= at_ms - mark.at_ms <= ELECTIONS_WINDOW_MS:
@@ -255,8 +255,8 @@ class FailoverHistory:
             self._describe_fencing(mark)
 
     def count_first_write(self, at_ms: float) -> None:
-        """Record that a newly elected leader has acknowledged its first write. The marker for the most recently fenced broker shows when
-        the first and the last of the new leaders did so.
+        """Record that a newly elected leader has acknowledged its first write. The earliest and latest first-write times are shown on the
+        marker for the most recently fenced broker.
         """
         mark = self._fencing
         if mark is None or not self._elections or not 0 <= at_ms - mark.at_ms <= FIRST_WRITE_WINDOW_MS:

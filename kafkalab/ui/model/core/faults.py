@@ -22,7 +22,9 @@ NameOf = Callable[[int], str]
 
 
 def describe_direction(state: LinkState) -> str:
-    """Describe the fault in one direction: ``cut``, ``100 ms ± 20 ms late``, ``10 % lost``, ``1.00 kB/s``."""
+    """Describe the fault on one direction of a network link, for example ``cut``, ``100 ms ± 20 ms late``, ``10 % lost`` or ``1.00
+    kB/s``.
+    """
     if state.is_cut:
         return tr("cut")
     parts = []

@@ -64,7 +64,8 @@ def _spread(wanted: Sequence[float], widths: Sequence[float], gap: float) -> lis
     packed = [0.0]
     for previous, other in pairwise(widths):
         packed.append(packed[-1] + (previous + other) / 2 + gap)
-    pools: list[tuple[float, int]] = []  # runs of items that touch each other, as (sum of their shifts from ``packed``, item count)
+    # Groups of touching items, as (total distance that the items were shifted from their ``packed`` positions, item count).
+    pools: list[tuple[float, int]] = []
     for centre, offset in zip(wanted, packed, strict=False):
         total, count = centre - offset, 1
         while pools and pools[-1][0] / pools[-1][1] > total / count:

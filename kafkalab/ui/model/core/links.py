@@ -37,7 +37,7 @@ class LinkKind(StrEnum):
     FAILOVER = "failover"
     LINK = "link"
     PLACE = "place"
-    FINDING = "finding"  # findings cannot be selected, so only the buttons in a diagnosis use this kind
+    FINDING = "finding"  # used only for the buttons in a diagnosis, because a finding itself cannot be selected
 
 
 _NAMES: Final = {
@@ -160,7 +160,7 @@ class Link:
 
     @classmethod
     def between(cls, node_id: int, other_id: int) -> Link:
-        """Link to the network path between two nodes, or between a node and all clients (-1)."""
+        """Return a UI link that points to the network path between two nodes. An id of -1 stands for all clients."""
         return cls(LinkKind.LINK, node_id=node_id, other_id=other_id)
 
     @property

@@ -18,17 +18,19 @@ def refresh_lags(partition: Partition, *, leader_is_away: bool) -> None:
     for node_id in partition.elr:
         eligible = partition.replicas.get(node_id)
         if eligible is not None and eligible.log_end_offset >= 0:
-            # An eligible leader replica always has every committed record. If its log end offset is below the high watermark, the reported
-            # offset is stale.
+            # An eligible leader replica always has every committed record. If it reported a log end offset below the high watermark, the
+            # report is stale, so use the high watermark instead.
             eligible.log_end_offset = max(eligible.log_end_offset, partition.high_watermark)
     end = partition.log_end_offset
     for replica in partition.replicas.values():
         # If KafkaLab runs the cluster, a replica that has not reported any offsets is new and empty. In an attached cluster, the offsets
-        # may simply be unknown, which is indicated by a segment count of -1.
+        # may simply be unknown. A segment count of -1 indicates that case.
         is_unknown = replica.log_end_offset < 0 and replica.segments < 0
         replica.lag = 0 if is_unknown else max(end - max(replica.log_end_offset, 0), 0)
 
 
 def sampled_position(place: GroupPartition, partition: Partition) -> tuple[int, int]:
-    """Return a group's committed offset and the high watermark from the last sample, so that both are consistent with the displayed lag."""
+    """Return a group's committed offset and the partition's high watermark. Both come from the latest sample, so they are consistent with
+    the displayed lag.
+    """
     return place.sampled if place.sampled[1] >= 0 else (place.committed, partition.high_watermark)

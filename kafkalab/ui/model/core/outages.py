@@ -58,15 +58,15 @@ class Outages:
             outage.led_after_ms = max(outage.led_after_ms, gap_ms)
 
     def first_write_acknowledged(self, event: ev.FirstWriteAcknowledged, election: LeaderElection) -> bool:
-        """Record the first write acknowledged by the leader chosen in ``election``. Returns True if this changed the recovery times of any
-        outage.
+        """Record the new leader's first acknowledged write after ``election``. Returns True if the recovery times of any outage changed as
+        a result.
         """
         changed = False
         for outage in self.by_broker.values():
             if outage.led_after_ms < 0 or election.at_ms < outage.at_ms:
                 continue
-            # Count the write only if its client was probably waiting for the new leader. A client that was idle before the outage may
-            # simply have had nothing to write until now.
+            # Count the write only if its client was probably waiting for the new leader. A client that was idle before the outage may have
+            # had nothing to write until now, so its first write does not show how long the outage lasted.
             waited = event.client_id in outage.writers or (not outage.writers and event.at_ms - election.at_ms <= FIRST_WRITE_WINDOW_MS)
             changed |= waited and outage.write_acknowledged(event.at_ms - outage.at_ms, event.writer)
         return changed

@@ -15,8 +15,8 @@ SPARSE_WINDOW_MS: Final = 30_000.0
 """The longest averaging window used for infrequent traffic. The rate always drops to 0 after this long without traffic."""
 SPARSE_ARRIVALS_MAX: Final = 12
 MISSED_ARRIVALS_MAX: Final = 3
-"""Infrequent traffic is considered to have stopped when the counter stays unchanged for this many times the average interval between
-increases.
+"""The idle timeout for infrequent traffic, as a multiple of the average time between arrivals. If the counter does not increase within the
+timeout, the traffic is considered to have stopped.
 """
 
 
@@ -55,7 +55,7 @@ class RateMeter:
         self._counter = counter
 
     def rebase(self) -> None:
-        """Reset the baseline, so that the next counter value is not treated as an increase."""
+        """Reset the baseline. The next counter value becomes the new baseline and does not add to the rate."""
         self._counter = -1
 
     @property
@@ -65,7 +65,7 @@ class RateMeter:
 
     @property
     def is_idle(self) -> bool:
-        """Whether the rate is 0 and the next sample would not change that."""
+        """Whether the rate is 0 and nothing has been counted since the last sample."""
         return self.rate == 0.0 and self._pending == 0
 
     def sample(self, span_ms: float) -> float:
@@ -110,7 +110,7 @@ class SteadyRateMeter:
         self._meter.update(counter, may_shrink=may_shrink)
 
     def rebase(self) -> None:
-        """Reset the baseline, so that the next counter value is not treated as an increase."""
+        """Reset the baseline. The next counter value becomes the new baseline and does not add to the rate."""
         self._meter.rebase()
 
     @property

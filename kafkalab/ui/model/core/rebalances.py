@@ -70,7 +70,7 @@ class RebalanceLog:
             self._stored = set(self._members)
 
     def with_member_names(self, cause: str) -> str:
-        """Replace the member ids in the cause of a state change with the members' display names."""
+        """Return the text that explains a state change, with member ids replaced by display names."""
         previous = self.rebalances[-1].before if self.rebalances else {}
         for member_id, member in (previous | self._members).items():
             if member_id in cause and not member_id.startswith(member.name):

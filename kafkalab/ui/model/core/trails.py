@@ -1,7 +1,6 @@
 """Defines ``Trail``, a compact history of a few numbers over time.
 
-Every partition has a ``Trail``, so copying them all whenever the model is checkpointed would be expensive. Checkpoints share the underlying
-arrays instead.
+Model checkpoints share each trail's arrays instead of copying them. Copying would be expensive, because every partition has a ``Trail``.
 """
 
 from __future__ import annotations

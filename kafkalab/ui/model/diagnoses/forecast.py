@@ -39,7 +39,9 @@ def retention_of(values: Mapping[str, str], base: RetentionFacts = KEPT_FOR_EVER
 
 
 def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[SegmentForecast]:
-    """Return forecasts for the non-empty segments, in the order that they would be deleted with the config ``changes`` applied."""
+    """Predict when each non-empty segment would be deleted if the config ``changes`` were applied. Return the forecasts in deletion
+    order.
+    """
     rows = []
     for partition in topic.sorted_partitions:
         if (replica := partition.leader_replica) is None:
@@ -118,7 +120,9 @@ def risk_words(name: str, old: str, new: str) -> str:
 
 
 def deletion_words(offsets: int, topics: Iterable[Topic | None]) -> str:
-    """Describe how many records a deletion from ``topics`` would remove. ``offsets`` is the total size of the offset ranges to delete."""
+    """Return a sentence that says how many records would be deleted from ``topics``. ``offsets`` is the total number of offsets in the
+    ranges to delete.
+    """
     replicas = (partition.leader_replica for topic in topics if topic is not None for partition in topic.partitions.values())
     if any(replica is not None and replica.empty_offsets for replica in replicas):
         return trn("Deletes at most {n} record.", "Deletes at most {n} records.", offsets)
@@ -126,7 +130,9 @@ def deletion_words(offsets: int, topics: Iterable[Topic | None]) -> str:
 
 
 def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) -> str:
-    """Describe the groups that still have unread records below the offsets in ``before``. Returns an empty string if there are none."""
+    """Return a sentence that names the groups whose committed offsets are still below the offsets in ``before``. Return an empty string if
+    there are no such groups.
+    """
     behind = [
         group.group_id for group in groups if any(tp in before and place.committed < before[tp] for tp, place in group.partitions.items())
     ]

@@ -125,7 +125,7 @@ def voters_of(nodes: Sequence[Node], quorum: Quorum) -> list[Node]:
 
 
 def blame_machine(health: Health) -> Health:
-    """Return a copy of the health status that gives machine overload as the reason."""
+    """Return a copy of the health status, with the reason changed to say that the machine is overloaded."""
     if health.level is HealthLevel.HEALTHY:
         return health
     return replace(

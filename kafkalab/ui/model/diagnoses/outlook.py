@@ -151,8 +151,8 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
 def _stale_leader_outcomes(
     partition: Partition, min_insync_replicas: int, faults: Faults, leader: int
 ) -> tuple[WriteAnswer, WriteAnswer, WriteAnswer]:
-    """Predict the outcomes of writes to a stale leader. The partition officially has no leader, but this broker still accepts writes based
-    on its last known ISR.
+    """Predict what happens to writes that are sent to a stale leader. According to the cluster metadata, the partition has no leader.
+    However, this broker still accepts writes, using its last known ISR.
     """
     isr = partition.replicas[leader].believed_isr
     needed = min(min_insync_replicas, max(len(partition.replica_ids), 1))

@@ -56,12 +56,12 @@ def fates(
 ) -> list[Fate]:
     """Forecast retention for each segment, oldest first.
 
-    :param bytes_per_second: the log's growth rate, to determine whether the size or the age limit is reached first.
+    :param bytes_per_second: the log's growth rate. Used to predict whether the size limit or the age limit will be reached first.
     :param count: forecast only this many segments.
     """
     found: list[Fate] = []
     newer_bytes = sum(segment.size_bytes for segment in segments)
-    newest_ms = -1  # the newest timestamp so far; older segments count too, because they must be deleted first
+    newest_ms = -1  # the newest timestamp in this or any earlier segment, because segments are deleted in order
     for number, segment in enumerate(segments[:count]):
         newer_bytes -= segment.size_bytes
         newest_ms = max(newest_ms, segment.max_timestamp)
@@ -73,7 +73,7 @@ def fates(
         elif not retention.deletes:
             fate = _kept("cleanup.policy=compact", tr("Compaction keeps the latest record for each key, regardless of age."))
         else:
-            # The last segment is still growing, so size-based retention deletes it only if retention.bytes is 0.
+            # The last segment is still being written to. Size-based retention deletes this segment only if retention.bytes is 0.
             by_size = _by_size(retention, newer_bytes, bytes_per_second) if not is_last or not retention.retention_bytes else None
             by_age = _by_age(retention, newest_ms, now_ms)
             fate = _first_of(by_size, by_age)

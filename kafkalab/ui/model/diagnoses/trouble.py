@@ -1,4 +1,6 @@
-"""Measures the impact of failures (lost records, failing writes and blocked writes) from the same partition data that the views display."""
+"""Measures the impact of failures: lost records, failing writes and blocked writes. It uses the same partition data that the views
+display.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +24,7 @@ class Costs:
     could_lead: Mapping[int, int] = field(default_factory=dict)
     """For each broker, the number of leaderless partitions that it could lead if it came back online."""
     stale_leads: Mapping[int, int] = field(default_factory=dict)
-    """For each isolated broker, the number of partitions on which it is a stale leader."""
+    """For each isolated broker, the number of partitions that it wrongly believes it still leads."""
     unaware: Counter[int] = field(default_factory=Counter)
     """For each running broker, the number of partitions where it has been elected leader but has not taken over yet."""
 
@@ -77,7 +79,9 @@ def could_lead(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]
 
 
 def unaware_leaders(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]) -> Counter[int]:
-    """For each broker, count the partitions that are leaderless because it has been elected leader but has not taken over yet."""
+    """Count the partitions whose elected leader has not taken over yet, which leaves them leaderless. The counts are keyed by the elected
+    broker.
+    """
     partitions = (topics[tp.topic].partitions[tp.partition] for tp in leaderless)
     return Counter(partition.leader for partition in partitions if partition.is_leader_unaware)
 
@@ -92,7 +96,9 @@ def lost_records(partition: Partition, new_leader: int) -> int:
 
 
 def truncated_records(partition: Partition, node_id: int, from_offset: int, to_offset: int) -> int:
-    """Count the committed records (those below the replica's high watermark) that a replica truncated."""
+    """Count the committed records that a replica removed when it truncated its log. A record counts as committed if it was below the
+    replica's high watermark.
+    """
     replica = partition.replicas.get(node_id)
     committed = min(from_offset, replica.high_watermark) if replica is not None else -1
     return max(committed - to_offset, 0) if committed >= 0 else 0

@@ -64,7 +64,7 @@ class ClientEntry:
 
     @cached_property
     def levels(self) -> list[ConnectionLevel]:
-        """The state of the open connections, or of the closed connections if the client has disconnected."""
+        """The state of each of the client's open connections. If the client has disconnected, its closed connections are used instead."""
         return [connection.level for connection in self.connections or self.closed[::-1]]
 
     @property
@@ -139,8 +139,8 @@ def newest_error(levels: Iterable[ConnectionLevel]) -> GivenError | None:
 
 
 def by_urgency(rows: Iterable[ErrorRow]) -> list[ErrorRow]:
-    """Sort errors by their first occurrence, so that a repeated error keeps its position. Errors that are a normal part of the protocol go
-    last.
+    """Sort errors by when they first occurred, newest first. This way, an error does not move when it occurs again. Errors that are a
+    normal part of the protocol go last.
     """
     return sorted(rows, key=lambda row: (row.given.is_routine, -row.given.first_ms))
 
@@ -180,8 +180,8 @@ def _entry(entries: dict[EntryKey, ClientEntry], level: ConnectionLevel, client:
 
 
 def _owner(closed: ClosedConnection, candidates: list[ClientEntry]) -> ClientEntry | None:
-    """Find the client that owned a closed connection, if that client is still connected. A matching client id is not enough if it is a
-    library default, because unrelated clients may share it.
+    """Find the client that owned a closed connection, if that client is still connected. A library's default client id is not enough to
+    identify the owner, because unrelated clients may use the same id.
     """
     candidates = [entry for entry in candidates if entry.key.instance == closed.level.instance]
     for entry in candidates:

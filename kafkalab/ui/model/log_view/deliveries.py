@@ -43,8 +43,8 @@ def counts_words(*counts: DeliveryCounts) -> str:
 
 
 def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]:
-    """Yield the offset ranges to draw for a share group. They cover the in-flight records, and any earlier records that the broker recently
-    stopped trying to deliver.
+    """Yield the offset ranges to draw for a share group. The ranges cover the in-flight records, plus any earlier records that were
+    recently rejected or ran out of delivery attempts.
     """
     # Older recordings have no ``given_up`` data, so fall back to ``setbacks``.
     for past in flight.given_up or flight.setbacks:
@@ -67,6 +67,6 @@ def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]
         elif kind is RecordKind.RETURNED:
             yield RecordSpan(*span, kind, f"{tr(KIND_WORDS[kind])} · {delivery}", label=(f"×{delivery_range.delivery_count}",))
         else:
-            # The leader also archives transaction markers and aborted records, which are never delivered. These are not delivery failures,
-            # so show a range with no delivery attempts as settled.
+            # An archived range with no delivery attempts holds transaction markers or aborted records, which are never delivered. Show such
+            # a range as settled rather than as a failed delivery.
             yield RecordSpan(*span, kind if delivery_range.delivery_count else RecordKind.SETTLED)

@@ -9,10 +9,10 @@ from kafkalab.ui.model.core.entities import Partition, Replica
 
 
 def diverges_at(partition: Partition, replica: Replica) -> int:
-    """Return the first offset that a replica will truncate when it follows the current leader.
+    """Return the offset from which a replica will truncate its log once it starts following the current leader.
 
-    Returns -1 if the logs do not diverge, or if no leader has reported its state yet. Brokers may omit old epochs from their reports. In
-    that case, the real truncation may start at an earlier offset, but never at a later one.
+    Returns -1 if the logs do not diverge, or if no leader has reported its state yet. If the brokers omitted old epochs from their reports,
+    the result is an upper bound: the real truncation may start at an earlier offset.
     """
     leader = partition.replicas.get(partition.leader)
     epochs = replica.outline.epochs
@@ -21,8 +21,8 @@ def diverges_at(partition: Partition, replica: Replica) -> int:
     if not leader.believes_it_leads or leader.leader_epoch != partition.leader_epoch:
         return -1
     own, leaders = LeaderEpochs(list(epochs)), LeaderEpochs(list(leader.outline.epochs))
-    # The leader's report leaves out the current epoch until it contains records. Add that epoch, so that the list matches what the leader
-    # uses internally.
+    # The leader does not report its current epoch until a record has been written in that epoch. Add the epoch here, so that the list
+    # matches the one that the leader uses internally.
     if leaders.latest < partition.leader_epoch:
         leaders.assign(partition.leader_epoch, leader.log_end_offset)
     end_offset = replica.log_end_offset

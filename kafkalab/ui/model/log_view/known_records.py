@@ -1,5 +1,5 @@
-"""Looks up the record at a given offset in a replica without querying the broker. This is needed when the broker is down, or when the log
-has changed since the point in time being viewed.
+"""Finds out which record a replica has at a given offset, without querying the broker. This is needed when the broker is down, or when the
+user is viewing a past state and the log has changed since then.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ class KnownRecords:
             del self._cells[key]
 
     def find(self, topic_id: str, partition: Partition, replica: Replica, offset: int, writes: Sequence[Write]) -> RecordCell | None:
-        """Look up a record in the cache. If it is not cached, search ``writes``, the topic's captured Produce requests."""
+        """Look up a record in the cache. If it is not cached, search the topic's captured Produce requests (``writes``)."""
         epoch = epoch_at(replica, offset)
         if (cell := self._cells.get((topic_id, partition.partition, epoch, offset))) is not None:
             return cell
@@ -73,8 +73,8 @@ class KnownRecords:
                 if offset < replica.high_watermark and len(cell.key) < KEY_BYTES_MAX:
                     newer[cell.key] = offset
             cells.append(cell._replace(standing=standing, replaced_by=replaced_by))
-        # Report that no offsets were read from the log. Otherwise, records that are only missing from the cache would be drawn as gaps in
-        # the log.
+        # Return an empty offset range, because nothing was read from the log. Otherwise, any record that is not in the cache would be drawn
+        # as a gap in the log.
         return Cells(tuple(reversed(cells)), 0, 0)
 
 

@@ -143,14 +143,15 @@ class LogLane:
     def kind_at(self, offset: int, cell: RecordCell | None = None, *, is_read: bool = False) -> RecordKind | None:
         """Return the display state of the record at an offset, or None if the offset is outside the log.
 
-        :param is_read: whether this offset has been read from the replica. If so, ``cell=None`` means that the offset has no record.
+        :param is_read: whether this offset has been read from the replica. If it has, ``cell=None`` means that there is no record at the
+            offset.
         """
         if offset not in self.log:
             return None
         kinds = [span.kind for span in self.spans if span.first <= offset < span.end and not span.is_gone]
         if cell is not None:
-            # Use the record's own transaction status, because a transaction's offset range also covers interleaved records from other
-            # producers.
+            # Use the record's own transaction status instead of inferring it from the offset. A transaction's offset range can also contain
+            # records from other producers.
             kinds = [kind for kind in kinds if kind not in (RecordKind.OPEN, RecordKind.ABORTED)]
             kinds += [_TRANSACTION_KINDS[cell.standing]] if cell.standing in _TRANSACTION_KINDS else []
             kinds += [RecordKind.REPLACED] if cell.replaced_by >= 0 else []
@@ -181,7 +182,9 @@ class LogLane:
         ]
 
     def compacted_fractions(self, first: int, end: int, offsets_min: int) -> Iterator[tuple[int, int, float]]:
-        """The fraction of offsets removed by compaction, for each segment in a range. Adjacent narrow segments are merged."""
+        """For each segment in a range, yield the fraction of its offsets that compaction has removed. Adjacent segments that span fewer
+        than ``offsets_min`` offsets are merged.
+        """
         segments, begin, empty = self.segments_within(first, end), -1, 0
         for segment in segments:
             begin, empty = segment.base_offset if begin < 0 else begin, empty + segment.empty_offsets

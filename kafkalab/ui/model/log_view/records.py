@@ -68,8 +68,8 @@ def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replic
 
 def _omitted_text(replica: Replica) -> str:
     count = replica.segments - len(replica.segment_list)
-    # After a segment is rolled, the broker reports the new segment count before the updated segment list. Check the offsets too, so that
-    # this temporary mismatch is not mistaken for an old segment missing from the list.
+    # After a segment roll, the broker's new segment count arrives before its new segment list. The list then looks as if an old segment had
+    # been omitted, so check the offsets as well as the count.
     if count <= 0 or not replica.segment_list or replica.segment_list[0].base_offset <= replica.log_start_offset:
         return ""
     return trn("{n} older segment (details not shown)", "{n} older segments (details not shown)", count)

@@ -1,5 +1,5 @@
-"""Builds the content of the log view in its three modes: the replicas of a partition, the partitions of a topic, and the read positions of
-a group.
+"""Builds the content of the log view. The view has three modes, which show a partition's replicas, a topic's partitions or a group's read
+positions.
 """
 
 from __future__ import annotations
@@ -63,8 +63,8 @@ def topic_scene(cluster: ClusterModel, topic: Topic) -> Scene:
     partitions = topic.sorted_partitions
     logs = {partition.topic_partition: log_of(main_replica(partition)) for partition in partitions}
     tail = max((_tail(partition, partition.log_end_offset) for partition in partitions), default=0)
-    # Limit the automatic zoom to the retained records. Deleted records stay in their segment file for a while, and zooming out to include
-    # them would leave no room to show the keys of the remaining records.
+    # Limit the automatic zoom to the retained records. Deleted records stay in their segment file for a while. If the view zoomed out to
+    # include them, the cells would be too narrow to show the record keys.
     retained = max((logs[partition.topic_partition].stop - partition.log_start_offset for partition in partitions), default=0)
     return Scene(topic.link, logs, tail, [partial(_partition_lane, cluster, partition) for partition in partitions], tail_max=retained)
 
@@ -192,8 +192,8 @@ def _add_position(lane: LogLane, committed: int, fetched: range | None) -> None:
 
 
 def _split_committed(lane: LogLane, parts: Sequence[RecordSpan]) -> None:
-    """Relabel the records below the high watermark to show how far a group has consumed them. They are normally labeled "committed", which
-    users could confuse with the group's committed offset.
+    """Relabel the records below the high watermark to show a consumer group's progress. These records are normally labeled "committed",
+    which users could mistake for a reference to the group's offset commits.
     """
     committed = [span for span in lane.spans if span.kind is RecordKind.COMMITTED]
     lane.spans = [span for span in lane.spans if span.kind is not RecordKind.COMMITTED]
@@ -206,8 +206,8 @@ def _split_committed(lane: LogLane, parts: Sequence[RecordSpan]) -> None:
 def _add_deliveries(
     lane: LogLane, cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition
 ) -> InFlightLevel | None:
-    """Add a share group's delivery states to a row of the log view. The partition leader reports in-flight records only while group members
-    are fetching.
+    """Add a share group's delivery states to a row of the log view. Details of in-flight records may be missing, because the partition
+    leader reports them only while group members are fetching.
     """
     flight = cluster.group_tracker.in_flight_records(group.group_id, partition)
     start = place.committed if flight is None else flight.start_offset
@@ -229,8 +229,8 @@ def _add_deliveries(
 
 
 def _flags(cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition) -> Iterator[OffsetMark]:
-    """Yield a group's offset markers. The markers for all groups share one area below the replicas, so to save space, the fetch position is
-    omitted if it equals the committed offset.
+    """Yield a group's offset markers. The marker for the fetch position is omitted if that position equals the committed offset. This saves
+    space, because the markers for all groups must fit in one area below the replicas.
     """
     if place.committed >= 0:
         yield _flag(place.committed, tr("{group}: committed offset {offset}"), group.group_id)

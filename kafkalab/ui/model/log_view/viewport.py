@@ -82,8 +82,8 @@ class Viewport:
         self.fit, self.follows = Fit.USER, False
 
     def stretch(self, factor: Fraction) -> None:
-        """Handle a resize of the view to ``factor`` times its width. Unless the view is following the log end, records keep their positions
-        and widths.
+        """Update the viewport after the view's width has been multiplied by ``factor``. Records keep their positions and widths, unless the
+        view is auto-scrolling to the end of the log.
         """
         if not self.follows:
             self.span = max(1, round(self.span * factor))
@@ -96,7 +96,7 @@ class Viewport:
         """Zoom so that ``factor`` times as many offsets are visible. ``at`` is the point that stays fixed, as a fraction of the view's
         width.
 
-        By default, the fixed point is the log end if the view is following it, and the center otherwise.
+        If ``at`` is omitted, the center of the view stays fixed. If the view is following the log end, the log end stays fixed instead.
         """
         span = floor(self.span * factor)
         span = max(1, min(span + (span == self.span and factor > 1), max(self._whole_span, self.span)))

@@ -25,16 +25,14 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Column:
-    """Describes where a sequence of immutable values is stored. Such values are stored unchanged."""
+    """Refers to a stored sequence of immutable values. Immutable values are stored as they are, without conversion."""
 
     index: int
 
 
 @dataclass(frozen=True)
 class References:
-    """Describes how to rebuild references to objects that are used in several places. Those objects are stored separately, so that each is
-    copied only once.
-    """
+    """Describes how to rebuild references to shared objects. Shared objects are stored separately, so that each is copied only once."""
 
     ids: Column
 
@@ -50,7 +48,9 @@ class Dicts:
 
 @dataclass(frozen=True)
 class Collections:
-    """Describes how to rebuild a sequence of lists or sets. All their items are stored in one flat sequence."""
+    """Describes how to rebuild a sequence in which each element is a list or a set. The items of all these collections are stored in one
+    flat sequence.
+    """
 
     kind: type
     lengths: Column
@@ -94,7 +94,7 @@ class ColumnWriter:
     def __init__(self, linked: type) -> None:
         self.columns: list[list[Any]] = []
         self.linked: dict[int, Any] = {}
-        """The potentially shared objects that have been encountered so far, keyed by object id."""
+        """The objects seen so far that may be shared, keyed by object id."""
         self._linked_kind = linked
 
     def copy(self, values: Iterable[Any]) -> Plan:

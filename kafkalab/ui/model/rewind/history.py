@@ -38,8 +38,8 @@ updates, so this limit keeps it fast.
 CHECKPOINT_GAP_MIN_MS: Final = 1_000.0
 CHECKPOINT_GAP_MAX_MS: Final = 20_000.0
 BURST_S: Final = 0.06
-"""If this much CPU time has been spent updating the model since the last checkpoint, a new one is taken without waiting for the minimum
-interval. This can happen during a large failover.
+"""A checkpoint is taken early, before the minimum interval has elapsed, if model updates have used this much CPU time since the last
+checkpoint. This can happen during a large failover.
 """
 CHECKPOINT_TIME_SHARE: Final = 0.03
 """The maximum fraction of time to spend taking checkpoints. With a very large model, keeping the app responsive matters more than fast
@@ -48,9 +48,9 @@ seeking.
 BACKGROUND_FACTOR: Final = 5
 """While the window is minimized, the CPU time thresholds that trigger a checkpoint are multiplied by this factor."""
 PACK_S: Final = 0.003
-"""The time that may be spent on compressing a checkpoint in each UI frame."""
+"""The time budget per UI frame for compressing a checkpoint."""
 TICK_MS: Final = 0.01
-"""If several delayed events arrived in the same batch, they are spaced this far apart during replay."""
+"""The interval at which delayed events are replayed if they arrived in the same batch."""
 LATE_MS: Final = 5_000.0
 """An event can arrive some time after its timestamp. When the user steps to the next or previous event, the search range is extended by
 this much so that such events are not missed.
@@ -65,8 +65,8 @@ Edit = Callable[[ClusterModel], object]
 def replay_times(events: Sequence[Event], after_ms: float, until_ms: float) -> Iterator[tuple[float, Event]]:
     """Yield the events in a telemetry batch in chronological order, each paired with the time at which it appears during replay.
 
-    An event is normally replayed at its timestamp. If it arrived late and its timestamp is before the previous batch, it is replayed just
-    after that batch instead. This way, the replay matches what the user saw live.
+    An event is normally replayed at its timestamp. An event that arrived late may have a timestamp earlier than the previous batch. Such an
+    event is replayed just after that batch, so that the replay matches what the user saw live.
     """
     moment_ms, last_ms = after_ms, None
     for event in sorted(events, key=_AT):
@@ -173,8 +173,8 @@ class ModelHistory:
         return replay_s >= (REPLAY_S if gap_ms >= CHECKPOINT_GAP_MIN_MS else BURST_S)
 
     def _pack(self) -> bool:
-        """Continue compressing new checkpoints, with a larger time budget if several are queued. Returns whether a checkpoint was
-        completed.
+        """Compress the next part of the oldest uncompressed checkpoint. The time budget grows with the number of queued checkpoints.
+        Returns whether the checkpoint is now fully compressed.
         """
         is_done = bool(self._unpacked) and self._unpacked[0].pack(PACK_S * len(self._unpacked))
         if is_done:
@@ -193,8 +193,8 @@ class ModelHistory:
             size_bytes -= checkpoints.pop(min(range(1, len(checkpoints) - 1), key=self._usefulness_of)).size_bytes
 
     def _usefulness_of(self, place: int) -> float:
-        """Score how useful a checkpoint is. The score is the time between the previous and next checkpoints, relative to this checkpoint's
-        age. Old, closely spaced checkpoints therefore score lowest.
+        """Score how useful a checkpoint is. The score is the time gap that removing the checkpoint would leave, relative to the
+        checkpoint's age. Old, closely spaced checkpoints therefore score lowest.
         """
         before, checkpoint, after = self.checkpoints[place - 1 : place + 2]
         return (after.at_ms - before.at_ms) / (self.end_ms - checkpoint.at_ms + CHECKPOINT_GAP_MAX_MS)
@@ -242,7 +242,7 @@ class Replay:
 
     def advance(self, until_ms: float) -> ChangeSet:
         """Advance the replay to ``until_ms``. If that time falls between two telemetry batches, only the events up to that time are
-        applied. This lets slow motion show events one at a time.
+        applied, so that events appear one by one during slow-motion playback.
         """
         history, model, change = self._history, self.model, ChangeSet()
         assert history.recording is not None and self.at_ms <= until_ms

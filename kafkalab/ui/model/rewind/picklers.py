@@ -32,19 +32,19 @@ NAMES_MAX: Final = 50
 partition names in a timeline row.
 """
 _PER_PARTITION: Final = (TopicPartition, SegmentsKey, ZnodeKey)
-"""Key types that identify large collections. A dict or set with such keys is pickled later rather than while the checkpoint is
-being taken.
+"""A dict or set whose keys have one of these types is assumed to be large. Pickling it is deferred until after the checkpoint has been
+taken.
 """
 _PLAIN: Final = frozenset({int, float, str, bytes, bool, NoneType, tuple})
-"""Types that are always pickled immediately. Plain tuples are included because they may contain arbitrary objects: pickle also uses them to
-pass object state.
+"""Types that are always pickled immediately. This includes plain tuples, because pickle uses them to pass object state and they can
+therefore contain arbitrary objects.
 """
 
 
 @dataclass
 class _PartlyShared:
-    """A stand-in for a list whose older items never change. When it is unpickled, the list is rebuilt from references to the older items
-    and copies of the recent items.
+    """A stand-in that is pickled in place of a list whose older items never change. Unpickling rebuilds the list. The older items are
+    shared with the original list, and only the recent items are copied.
     """
 
     settled: list[object]
@@ -78,8 +78,7 @@ class SharingPickler(pickle.Pickler):
         if kind is _PartlyShared:
             return _shared_list, (self._share(obj.settled), obj.recent)
         if kind is TimelineRows:
-            # Older timeline rows never change, because events that arrive late can only affect recent rows. They can therefore be shared
-            # instead of copied.
+            # Share the older timeline rows instead of copying them. They never change, because a late event can only affect recent rows.
             rows = obj.rows
             settled = bisect_left(rows, rows[-1].at_ms - LATE_MAX_MS, key=lambda row: row.at_ms) if rows else 0
             state = {**vars(obj), "rows": _PartlyShared(rows[:settled], rows[settled:])}
@@ -94,7 +93,7 @@ class SharingPickler(pickle.Pickler):
 
 
 class ModelPickler(SharingPickler):
-    """A :class:`SharingPickler` that also defers pickling large objects. It writes each object's id as a placeholder."""
+    """A :class:`SharingPickler` that also sets large objects aside to be pickled later. It writes an object's id in place of the object."""
 
     def __init__(self, file: io.BytesIO, shared: list[object], model: ClusterModel) -> None:
         super().__init__(file, shared)

@@ -52,7 +52,9 @@ def _add_estimates(traffic: Mapping[str, TopicTraffic], partitions: Sequence[Par
 
 
 def update_lags(application: Application, groups: Mapping[str, Group], names_by_member_id: Mapping[str, str]) -> None:
-    """Sum the lag of the application's groups by topic, leaving out partitions that are assigned to another application."""
+    """Compute the application's lag for each topic, summed over its groups. Partitions that are assigned to another application are
+    excluded.
+    """
     if not application.reads:
         return
     lags: Counter[str] = Counter()

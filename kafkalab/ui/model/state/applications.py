@@ -18,7 +18,7 @@ from kafkalab.ui.model.state.clients import is_user_connection, software_words
 ENDED_KEPT_MAX: Final = 200
 """The maximum number of applications that stay listed after they exit."""
 NAMES_KEPT_MAX: Final = 256
-"""The maximum number of client ids, and of past instances, that are remembered for an application."""
+"""The maximum number of client ids to remember for an application. The same limit applies to its past instances."""
 
 
 class Applications:
@@ -52,7 +52,7 @@ class Applications:
             application.summary = summary
             self._reported.add(key.name)
             if summary is None and not application.instances_seen:
-                # This application was known only from its summary, and the summary has now been removed.
+                # Remove the application. Its summary was the only source of information about it, and that summary has been deleted.
                 del self.by_name[key.name]
                 self._outlines.pop(key.name, None)
                 change.parts.add(Part.APPLICATIONS)
@@ -195,7 +195,8 @@ def _drop_deleted(application: Application, groups: Mapping[str, Group], topics:
 
 
 def _set_instances(application: Application, connected: set[str], now_ms: float) -> None:
-    # Also add the instances listed in the application's summary, which includes those that are still running but cannot reach a broker.
+    # Also add the running instances from the application's summary. An instance can be running without any connections if it cannot reach a
+    # broker.
     reported = () if application.summary is None else application.summary.instances
     application.instances = tuple(sorted(connected | {instance.id for instance in reported if instance.is_running}))
     if application.is_running:

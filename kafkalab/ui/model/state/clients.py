@@ -40,14 +40,14 @@ _BROKER_CLIENT_ID: Final = re.compile(
     r"(?:broker|controller)-\d+-(?:fetcher-\d+|transactions|verification|share-state|dead-letters|alter-partition|forwarding|shutdown|pusher)"
 )
 WRITER_WINDOW_MS: Final = 2_000.0
-"""A client counts as an active producer if it wrote within this time before a broker went down. The margin is needed because a killed
-broker's sockets close before the kill is reported.
+"""When a broker goes down, clients that wrote within this many milliseconds count as active producers. The window is needed because a
+killed broker's sockets close before the kill is reported.
 """
 BROKEN_KEPT_MS: Final = 60_000.0
 """How long the cluster map keeps showing a client's broken connection if the client has no other connections."""
 UNDECIDED_INTERVAL_MS: Final = 1_000.0
-"""How often to retry matching a connection to its client when there are several candidates and the fields that identify the connection have
-not changed.
+"""How often to retry identifying a connection that could belong to several clients. The interval applies only while the connection's
+identifying fields are unchanged.
 """
 TOPICS_NAMED_MAX: Final = 2
 KINDS: Final = (translatable("producer"), translatable("consumer"), translatable("group"), translatable("client"))
@@ -57,7 +57,7 @@ KINDS: Final = (translatable("producer"), translatable("consumer"), translatable
 def peer_of(level: ConnectionLevel) -> int:
     """Return the id of the node that opened the connection, or -1 if a client opened it.
 
-    Only nodes connect to the controller listener, so on that listener the client id identifies the node.
+    On the controller listener, the node id can safely be taken from the client id, because only nodes connect to that listener.
     """
     if level.peer_node_id >= 0 or level.listener != CONTROLLER_LISTENER:
         return level.peer_node_id
@@ -80,7 +80,7 @@ class Clients:
         self.peer_links: dict[tuple[int, int], PeerLink] = {}
         self._of_id: dict[str, dict[ConnectionKey, Connection]] = {}  # client connections, keyed by client id
         self._unsettled: set[str] = set()  # client ids with pending changes
-        self._undecided: set[str] = set()  # client ids with connections that cannot be matched to a specific client yet
+        self._undecided: set[str] = set()  # client ids that still have connections whose owner has not been identified
         self._wrote_at_ms: dict[str, float] = {}  # last produce time of recent producers, keyed by client id
 
     # --- connections ---------------------------------------------------------------------------
@@ -106,8 +106,8 @@ class Clients:
         else:
             old, connection.level = connection.level, level
             if connection.peer_id < 0 and not is_user_connection(level):
-                # The connection turned out to belong to a node or to the app rather than to a user's client. This is not known until the
-                # first requests have been sent.
+                # The connection turned out to belong to a node or to the app, not to a user's client. The owner of a connection is not
+                # known until it has sent its first requests.
                 self._leave(connection, change, lost_at_ms=-1.0)
                 self._forget(key, old.client_id)
                 self._add_connection(connection, change)
@@ -193,8 +193,8 @@ class Clients:
                 if member.client_id in client_ids:
                     members.setdefault(member.client_id, []).append(Member(group.group_id, member, since_ms))
         of_workers = [group.group_id for group in groups.values() if is_worker_group(group)]
-        # A Connect worker opens connections to read its internal topics before it joins its group. Now that the group is known, those
-        # connections must be reassigned.
+        # A Connect worker opens connections to read its internal topics before it joins its group. Now that the group is known, associate
+        # those connections with the worker.
         if joined := {member.group_id for some in members.values() for member in some}.intersection(of_workers):
             client_ids.update(client_id for client_id in self._of_id if workers_group(client_id, joined))
         for client_id in client_ids:
@@ -203,8 +203,8 @@ class Clients:
                 self._assign_connections(client_id, list(connections.values()), members.get(client_id, ()), now_ms, change)
 
     def _assign_connect_connections(self, client_id: str, connections: list[Connection], of_workers: list[str], change: ChangeSet) -> bool:
-        """Assign Kafka Connect connections to cards on the cluster map. A worker's internal clients are shown on the worker group's card,
-        and all tasks of a source connector share one card. Returns False for any other kind of client.
+        """Assign Kafka Connect connections to cards on the cluster map. A worker's internal clients appear on the worker group's card. A
+        source connector gets one card for all its tasks. Returns False for any other kind of client.
         """
         if group_id := workers_group(client_id, of_workers):
             key, title, program = f"g:{group_id}", group_id, Program("group", connections)
@@ -267,14 +267,14 @@ class Clients:
         return programs, silent
 
     def _client_keys_for(self, client_id: str, programs: list[Program]) -> list[str]:
-        """Choose the key that identifies each client on the cluster map. If possible, reuse the key that the client's connections were
-        previously assigned to. Otherwise, allocate the next free key.
+        """Choose the key that identifies each client on the cluster map. If the client's connections already had a key, reuse it where
+        possible. Otherwise, allocate the next free key.
         """
         keys = [f"g:{program.group_ids[0]}" if program.kind == "group" else "" for program in programs]
         for place, program in enumerate(programs):
             if not keys[place]:
-                # Reuse a key only if it matches this client id. A connection whose client id was unknown until now still has the
-                # placeholder key for unnamed clients.
+                # Reuse a connection's key only if it matches this client id. If the client id has only just become known, the connection
+                # still has the placeholder key for unnamed clients.
                 had = (connection.client_key for connection in program.connections if connection.client_key[:1] == "c")
                 keys[place] = next((key for key in had if key not in keys and key.partition(":")[2] == client_id), "")
         free = (key for key in (f"c:{client_id}", *(f"c{number}:{client_id}" for number in range(2, len(keys) + 2))) if key not in keys)
@@ -402,7 +402,7 @@ class Clients:
                 change.touch_client(client.key)
 
     def node_back(self, node_id: int, change: ChangeSet) -> None:
-        """Stop showing client connections to a node as broken, now that the node is back online."""
+        """Called when a node comes back online. Its client connections are no longer shown as broken."""
         for key, client in list(self.clients.items()):
             link = client.links.get(node_id)
             if link is None or not link.broken:
@@ -488,7 +488,7 @@ def _titles(client_id: str, programs: Sequence[Program]) -> list[str]:
         variants = Counter(title for title, _ in distinct)
         titles = [f"{title} · {mark}" if variants[title] > 1 and mark else title for title, mark in zip(titles, marks, strict=True)]
     for mark_of in (_topics_of, _producer_id_of, _kind_of):
-        # A group's card is titled with the group id, so only the other cards can have ambiguous titles.
+        # Skip groups when counting duplicate titles. A group's title is its group id, which is already unique.
         shared = Counter(title for title, program in zip(titles, programs, strict=True) if program.kind != "group")
         marks = [mark_of(program) for program in programs]
         titles = [f"{title} · {mark}" if shared[title] > 1 and mark else title for title, mark in zip(titles, marks, strict=True)]

@@ -1,6 +1,6 @@
-"""Detects partitions whose high watermark advances slowly or not at all, which blocks acks=all producers.
+"""Detects partitions whose high watermark is stuck or advancing slowly. Producers that use acks=all have to wait on these partitions.
 
-The detection uses only the leader's log end offset and high watermark, so it works regardless of the cause.
+The check only compares the leader's log end offset with its high watermark, so it detects a stall regardless of the cause.
 """
 
 from __future__ import annotations
@@ -59,8 +59,8 @@ class Commits:
             leader = nodes.get(partition.leader)
             if leader is None:
                 continue
-            # Measure the stall only up to the leader's last report. On a busy machine, the next report may be late, and the leader may
-            # already have committed all records.
+            # Measure the stall up to the leader's last telemetry report, not up to the current time. Reports can be late on a busy machine,
+            # so the leader may have committed all records since then.
             watched_ms = leader.reported_at_ms - max(partition.uncommitted_since_ms, leader.reports_since_ms)
             if watched_ms >= STALLED_AFTER_MS:
                 found[tp] = partition

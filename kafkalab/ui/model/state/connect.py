@@ -37,8 +37,8 @@ def is_worker_group(group: Group) -> bool:
 
 
 def workers_group(client_id: str, group_ids: Iterable[str]) -> str:
-    """If this client id is one that a Connect worker uses to access an internal topic, return the worker's group id. Otherwise, return an
-    empty string. Workers have set these client ids since Kafka 3.4.
+    """Extract a Connect worker's group id from a client id. This works for the client ids that workers have used to access their internal
+    topics since Kafka 3.4. For any other client id, return an empty string.
     """
     owners = (group_id for group_id in group_ids if client_id.startswith(f"{group_id}-"))
     return max(owners, key=len, default="") if client_id.endswith(_OF_WORKER) else ""

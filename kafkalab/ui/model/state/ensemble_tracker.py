@@ -104,8 +104,8 @@ class EnsembleTracker:
         self._update_znodes(levels, change)
         self.refresh(now_ms, change)
         for sessions_key, level in levels.of(zk.ZkSessionsKey):
-            # ZooKeeper sessions survive a leader change, so keep them when the leader stops reporting. Ignore stale reports from a former
-            # leader.
+            # ZooKeeper sessions survive a leader change, so keep the session list even if the leader stops sending telemetry. Ignore stale
+            # session lists from a former leader.
             if level is not None and ensemble.leader_id in (sessions_key.node_id, -1):
                 sessions = {
                     session.session_id: OpenSession(session.session_id, session.broker_id, session.timeout_ms, now_ms + session.left_ms)
@@ -162,7 +162,8 @@ class EnsembleTracker:
         ]
         epoch, broker_id = max(claims, default=(-1, -1))
         is_in_charge = self.is_in_charge
-        # A controller that cannot reach any ZooKeeper server cannot make changes, although it owns /controller until its session expires.
+        # Treat the controller as absent if it cannot reach any ZooKeeper server. It still owns /controller until its session expires, but
+        # it cannot make changes.
         is_present = not self._nodes.is_away(broker_id) and not (servers and self._faults.cut_off_from(broker_id, servers) == servers)
         is_acting = is_in_charge and epoch >= ensemble.controller_epoch and epoch > self._expired_epoch and is_present
         ensemble.controller_id, ensemble.controller_epoch = broker_id if is_acting else -1, max(epoch, ensemble.controller_epoch)
@@ -179,8 +180,8 @@ class EnsembleTracker:
             ensemble.znodes.clear()
 
     def confirm_registrations(self, at_ms: float, change: ChangeSet) -> None:
-        """Confirm that broker registrations made before the current controller was elected are still valid. A registration is valid if its
-        znode is owned by the broker's current ZooKeeper session.
+        """Check the broker registrations that predate the current controller, and confirm those that are still valid. A registration is
+        valid if its znode is owned by the broker's current ZooKeeper session.
         """
         for broker_id, belief in self._ensemble.beliefs.items():
             if (znode := self._ensemble.registration(broker_id)) is not None and znode.owner == belief.session_id:

@@ -3,8 +3,8 @@
 Record lag is the distance from the committed offset to the high watermark. Time lag is the time since the high watermark passed the
 committed offset, estimated from periodic samples of the high watermark.
 
-If the high watermark passed the committed offset before the oldest sample was taken, the age of the record at that offset is used as the
-time lag. The groups table in the UI fetches that record's timestamp.
+The samples may not go back far enough to show when the high watermark passed the committed offset. In that case, the time lag is the age of
+the record at the committed offset. The groups table in the UI fetches that record's timestamp.
 """
 
 from __future__ import annotations
@@ -57,8 +57,8 @@ class _Watermarks:
         offsets: Sequence[int] = self._trail.columns[1]
         if at == 0:
             return times_ms[0]
-        # The high watermark passed the offset between two samples, so interpolate. Assume that the records arrived at a constant rate
-        # during the sampling interval that ended with the later sample.
+        # The high watermark passed the offset at some point between two samples, so interpolate. Assume that the records arrived at a
+        # constant rate during the last sampling interval before the second sample.
         span_ms = min(times_ms[at] - times_ms[at - 1], SAMPLE_INTERVAL_MS)
         share = (offset - offsets[at - 1]) / (offsets[at] - offsets[at - 1])
         return times_ms[at] - span_ms * (1.0 - share)
@@ -72,12 +72,12 @@ class Groups:
         self._watermarks: dict[TopicPartition, _Watermarks] = {}
         self.rebalance_logs: defaultdict[str, RebalanceLog] = defaultdict(RebalanceLog)
         self.record_times: dict[tuple[str, TopicPartition], tuple[int, int]] = {}
-        """Maps (group id, partition) to (committed offset, timestamp of the record at that offset). Used to compute the time lag for
-        offsets that are older than all high watermark samples. See :meth:`is_before_samples`.
+        """Maps (group id, partition) to (committed offset, timestamp of the record at that offset). The timestamp is used to compute the
+        time lag when the committed offset predates the oldest high watermark sample. See :meth:`is_before_samples`.
         """
         self.is_fetching_times = False
-        """Whether the UI is polling record timestamps to compute time lag. If so, after a group commits a new offset, the previous
-        timestamp is used until the next poll returns.
+        """Whether the UI polls record timestamps to compute the time lag. If it does and a group commits a new offset, the previous
+        offset's timestamp is used until the next poll completes.
         """
         self._flights: dict[tuple[str, str, int], dict[int, InFlightLevel]] = {}
         """The in-flight records that brokers have reported, keyed by (share group, topic, partition) and then by broker id."""
@@ -240,8 +240,8 @@ class Groups:
             group.lag, group.lag_ms = lag, lag_ms
 
     def _update_share_start_offset(self, group: Group, place: GroupPartition, topics: Mapping[str, Topic]) -> int:
-        """Update a share group's start offset with the partition leader's value, which is more recent than the coordinator's. Returns how
-        many records after the start offset are already acknowledged or archived.
+        """Update a share group's start offset from the partition leader, whose value is more recent than the coordinator's. Returns the
+        number of acknowledged or archived records beyond the start offset.
         """
         partition = topics[place.topic].partitions.get(place.partition) if place.topic in topics else None
         if partition is None or (flight := self.in_flight_records(group.group_id, partition)) is None:
@@ -273,7 +273,7 @@ def _record_lag(place: GroupPartition, watermarks: _Watermarks, written_ms: floa
     """Record the lag of one partition.
 
     :param written_ms: the timestamp of the record at the committed offset, or -1 if unknown.
-    :param done: how many offsets after the committed offset to exclude from the lag.
+    :param done: the number of offsets past the committed offset that should not count as lag.
     """
     place.sampled = place.committed, watermarks.last
     # Clamp to 0, because an offset commit may be reported before the corresponding high watermark update.

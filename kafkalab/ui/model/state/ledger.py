@@ -1,5 +1,5 @@
-"""The UI's copy of the ledger. The ledger tracks what happened to each record. This module provides counts and entries by topic, producer
-or group.
+"""The UI's copy of the ledger, which tracks what happened to each record. Counts and entries can be looked up by topic, producer or
+group.
 """
 
 from __future__ import annotations

@@ -158,8 +158,8 @@ class Nodes:
         self._mark_running(event.node_id, event.at_ms, change)
 
     def _mark_running(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """Mark a node as running. A node starts reporting its log loading progress long before it binds its ports, so those reports are an
-        early sign that its process is running.
+        """Mark a node as running. Progress reports from log loading are an early sign that the process is up, because the node sends them
+        long before it binds its ports.
         """
         if self._away.pop(node_id, None) is not None:
             node = self.get_or_add(node_id, at_ms, change)
@@ -221,8 +221,8 @@ class Nodes:
         node.is_broker = True
         self._set_broker_epoch(node, event.broker_epoch)
         if not self.is_down(event.broker_id):
-            # The new broker epoch may have arrived in a state update before this event did. In that case, it was mistaken for the epoch
-            # from before the restart, so discard that entry.
+            # A state update may have delivered the new broker epoch before this event arrived. If so, the new epoch was wrongly stored as
+            # the pre-restart epoch. Remove that entry.
             self._earlier_epochs.pop(event.broker_id, None)
         node.fenced = True
         self.refresh(node, event.at_ms, change)
@@ -273,8 +273,8 @@ class Nodes:
             change.touch_node(broker_id)
         node.rack = level.rack
         if level.broker_epoch != node.broker_epoch:
-            # Mark the node as changed so that its registration is checked again. In ZooKeeper mode, the znode that confirms the
-            # registration may already have been reported.
+            # In ZooKeeper mode, the znode that confirms this registration may have been reported before the new epoch was. Mark the node as
+            # changed, so that its registration is checked again.
             change.touch_node(broker_id)
         if self._earlier_epochs.get(broker_id) == EPOCH_UNKNOWN:
             # The controllers loaded this registration from the metadata log, so it is left over from an earlier run of the broker. The old

@@ -67,7 +67,7 @@ class Partitions:
         self.unassigned: dict[lv.ReplicaKey, Replica] = {}
         """Replicas that the controller has removed, but that their brokers still report.
 
-        They are kept for reuse, because broker updates can arrive before controller updates. If a topic was deleted and recreated, these
+        These replicas are kept in case the topic was deleted and recreated. Broker updates can arrive before controller updates, so the
         replicas may already hold the new topic's state.
         """
         self._nodes = nodes
@@ -78,8 +78,8 @@ class Partitions:
         self._transactions = transactions
         self._colours_given = 0
         self._unconfirmed: dict[TopicPartition, float | None] = {}
-        """Partitions whose newly elected leader has not yet reported that it has taken over. Each value is the time at which this was first
-        noticed.
+        """The partitions whose new leader has been elected but has not yet confirmed that it took over. Each partition maps to the time
+        when it was first seen in this state.
         """
         self.event_handlers: Final[EventHandlers] = {ev.LogTruncated: self._log_truncated}
 
@@ -130,8 +130,8 @@ class Partitions:
             topic.colour = self._colours_given
             self._colours_given += 1
         if topic.internal != internal:
-            # Recompute the replica counts. If a partition was reported before its topic, the topic name was used to guess whether it is
-            # internal, so the counts may be wrong.
+            # Recompute the replica counts, which depend on whether the topic is internal. If a partition was reported before its topic,
+            # that flag was guessed from the topic name and may have been wrong.
             for partition in topic.partitions.values():
                 self._count_roles(partition, -1)
             topic.internal = internal
@@ -190,7 +190,7 @@ class Partitions:
         tp = partition.topic_partition
         self._count_roles(partition, -1)
         self._unassign_replicas(partition, (node_id for node_id in partition.replica_ids if node_id not in replica_ids))
-        # In an attached cluster, start with unknown values, because the broker may never report this replica.
+        # For an attached (external) cluster, initialize the replica's values as unknown, because the broker may never report them.
         new = partial(Replica, log_start_offset=-1, size_bytes=-1, segments=-1) if self._nodes.are_polled else Replica
         partition.replicas = {
             node_id: partition.replicas.get(node_id) or self.unassigned.pop(lv.ReplicaKey(node_id, *tp), None) or new(node_id)
@@ -213,8 +213,8 @@ class Partitions:
             self._nodes.by_id[node_id].has_replicas = bool(self.hosted[node_id])
 
     def changed(self, event: ev.PartitionChanged, change: ChangeSet) -> LeaderElection | None:
-        """Apply a partition change committed by the controller. If the change elected a leader and no later election is known, return the
-        election.
+        """Apply a partition change committed by the controller. If the change elected a leader, return that election, unless a more recent
+        election has already been recorded.
         """
         partition = self.find(event.topic, event.partition)
         if partition is None or event.new_leader_epoch < partition.leader_epoch:
@@ -230,8 +230,8 @@ class Partitions:
         return partition.election
 
     def _log_truncated(self, event: ev.LogTruncated, change: ChangeSet) -> None:
-        """Use a log truncation to count lost records. After an unclean election, followers truncate the records that the new leader does
-        not have.
+        """Count the records that were lost in a log truncation. After an unclean election, followers truncate the records that the new
+        leader does not have.
         """
         partition = self.find(event.topic, event.partition)
         if partition is not None and partition.election is not None and partition.election.may_lose:
@@ -252,7 +252,8 @@ class Partitions:
             partition.leader, partition.leader_epoch = leader, epoch
             partition.leader_lost_at_ms = -1.0
             if self._nodes.is_offline(leader):
-                # The elected node is unavailable or has not re-registered, but the controller has not detected this yet.
+                # The controller has elected a node that is unavailable or has not re-registered. It does not know yet that the node is
+                # offline.
                 partition.leader_lost_at_ms = self._nodes.by_id[leader].since_ms
                 self._failover.lead(tp, -1, epoch, at_ms)
             else:
@@ -281,7 +282,9 @@ class Partitions:
                 self.refresh_roles(partition, at_ms, change)
 
     def regain_leadership(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """Restore a resumed node as the leader of any partitions that did not get a new leader while it was paused."""
+        """When a paused node resumes, mark it as the leader of its partitions again, except for partitions that elected a new leader during
+        the pause.
+        """
         for partition in self.hosted_by(node_id):
             if partition.leader == node_id and partition.leader_lost_at_ms >= 0:
                 self._restore_leader(partition, at_ms)
@@ -317,7 +320,8 @@ class Partitions:
 
     def _check_leader(self, partition: Partition) -> None:
         replica = partition.leader_replica
-        # Do not wait for confirmation in an attached cluster. A polling client cannot tell whether a broker considers itself the leader.
+        # In an external cluster, treat the elected leader as confirmed immediately. KafkaLab only polls such a cluster, so it cannot tell
+        # whether the broker knows that it is the leader.
         if replica is None or replica.believes_it_leads or partition.leader_lost_at_ms >= 0 or self._nodes.are_polled:
             self._confirm_leader(partition)
         elif not partition.is_leader_unaware:
@@ -374,8 +378,8 @@ class Partitions:
         change.touch_partition(tp)
 
     def refresh_wait(self, partition: Partition, at_ms: float) -> None:
-        """Record the start or end of a period in which acks=all writes are blocked. An unresponsive follower counts as blocking only while
-        the partition has uncommitted records.
+        """Record when acks=all writes become blocked or unblocked. Even if a follower is unresponsive, writes are considered blocked only
+        while the partition has uncommitted records.
         """
         if partition.waits and partition.uncommitted_since_ms >= 0:
             self._failover.hold(partition.topic_partition, partition.silent, at_ms if partition.silent else partition.uncommitted_since_ms)
@@ -395,7 +399,9 @@ class Partitions:
             self.refresh_roles(partition, at_ms, change)
 
     def refresh_stalls(self, now_ms: float, change: ChangeSet) -> None:
-        """Detect partitions whose elected broker is not acting as leader, and partitions whose commits have stalled for any reason."""
+        """Detect two problems: a partition's elected leader has not taken over, or a partition has stopped committing records for any
+        reason.
+        """
         self._find_unaware_leaders(now_ms, change)
         stalled = self.commits.stalled(self._nodes.by_id, now_ms)
         for partition in self._all(stalled.keys() | self.waiting):

@@ -5,13 +5,13 @@ The client id alone is not enough, because libraries use the same default id eve
 following evidence, from most to least reliable:
 
 - A group member sends its member id to the coordinator, and an idempotent producer has a producer id.
-- Within a group, each partition is fetched over a single connection, which must belong to the member that the partition is assigned to.
-  Once a connection is matched to a group, it stays with that group until it closes.
+- Within a group, each partition is fetched over a single connection. That connection must therefore belong to the member that owns the
+  partition. Once a connection is matched to a group, the match lasts until the connection closes.
 - A member needs a connection to the leader of each assigned partition. If there is only one candidate connection, it must belong to that
   member.
-- An application has one data connection per broker, so two connections that are active on the same broker at the same time must belong to
-  different applications. These are told apart by library, host or topics. A connection is ignored if it has been idle since a newer one
-  opened, because the client may simply have reconnected.
+- An application opens one data connection per broker. If two connections are active on the same broker at the same time, they must belong
+  to different applications. The applications are distinguished by their client library, host or topics. A connection is ignored if it has
+  been idle ever since a newer connection opened, because the client may simply have reconnected.
 
 Applications with the same client id and behavior cannot be told apart, so they are shown together with a count. If it is unclear how many
 applications share a default client id, the UI shows the count as a range instead of guessing.
@@ -32,13 +32,13 @@ from kafkalab.ui.model.core.entities import Connection
 READ_IDLE_MS: Final = 2_000.0
 """A connection is considered to have stopped reading if it does not fetch again within this time."""
 SETTLED_AFTER_MS: Final = 2.5 * READ_IDLE_MS
-"""How long to wait before concluding that a fetching connection belongs to a standalone consumer. The connection may be taking over
-partitions from another group member, which needs time to stop fetching. It is never considered standalone while its partitions are assigned
-to a group that has no known connection reading them.
+"""How long to wait before concluding that a fetching connection belongs to a standalone consumer. The connection could instead belong to a
+group member that is taking over partitions, and the previous owner needs time to stop fetching. Even after this wait, the connection is not
+considered standalone if a group is assigned the same partitions and has no known connection reading them.
 """
 CONCURRENT_USE_MS: Final = 500.0
-"""Two connections count as concurrent only if the older one is still active this long after the newer one opened. The margin covers
-requests that were already in flight but are reported late.
+"""The minimum time for which two connections must overlap to count as concurrent. It is measured from the opening of the newer connection
+to the last activity on the older one. The margin allows for in-flight requests that are reported late.
 """
 NO_GROUP: Final = ""
 """The group id placeholder for a consumer without a group."""
@@ -62,13 +62,14 @@ class Program:
 
     kind: ProgramKind
     connections: list[Connection]
-    group_ids: tuple[str, ...] = ()  # a member's group, or the groups that a consumer might belong to; "" means no group
+    group_ids: tuple[str, ...] = ()  # the group id for a known member, or the candidate group ids for any other consumer; "" means no group
     count: int = 1  # lower bound on the number of applications
     most: int = 1  # upper bound on the number of applications
 
 
 def tell_apart(connections: Iterable[Connection], members: Sequence[Member], now_ms: float) -> tuple[list[Program], list[Connection]]:
-    """Group the connections that share a client id by application. Returns the applications and any connections that could not be assigned.
+    """Split connections that have the same client id into separate applications. Return the applications and any connections that could not
+    be matched to one.
 
     :param members: the group members that use this client id, across all groups.
     """
@@ -125,11 +126,12 @@ def _producers(writing: Sequence[Connection]) -> list[list[Connection]]:
 
 
 def _claim_for_members(readers: Sequence[Connection], members: Sequence[Member], connected: Container[str | None], now_ms: float) -> None:
-    """Reassign a connection to its group member if it was mistaken for a standalone consumer's connection.
+    """Find connections that were mistakenly attributed to a standalone consumer, and reassign them to the group members that own them.
 
-    This can happen during a failover, if the member also keeps fetching from the old leader, or if its assignment is reported late.
+    This mistake can happen during a failover, either because the member is still fetching from the old leader as well, or because its
+    assignment is reported late.
 
-    :param connected: the ids of the groups that are known to own one of the client's connections.
+    :param connected: the ids of the groups that already have one of the client's connections assigned to them.
     """
     for reader in readers:
         if reader.reads_for != NO_GROUP:
@@ -156,7 +158,7 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
     for connection in readers:
         if connection.reads_since_ms < 0:
             connection.reads_since_ms = now_ms
-    # Assignments may keep changing until this time, so wait until then before concluding that a consumer has no group.
+    # The time by which assignments should have stabilized. Until then, it is too early to conclude that a consumer has no group.
     settled_ms = SETTLED_AFTER_MS + max((member.stable_since_ms for member in members), default=0.0)
     while True:
         # Within a group, only one connection reads each partition. Once that connection is known, other connections that read the partition
@@ -176,8 +178,8 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
             break
         unknown = [reader for reader in unknown if reader.reads_for is None]
     present = {member.group_id for member in members}
-    # If a connection's group no longer has a member with this client id, the consumer has left or was removed. Treat it as a standalone
-    # consumer from now on.
+    # A connection may have been matched to a group that no longer has a member with this client id. In that case, the consumer has left or
+    # was removed, so treat it as a standalone consumer from now on.
     known = {
         reader.key: reader.reads_for if reader.reads_for in present else NO_GROUP for reader in readers if reader.reads_for is not None
     }
@@ -191,12 +193,14 @@ def _possible_groups(
 ) -> tuple[str, ...]:
     wanted = {group_id for tp in reader.level.reads for group_id in vacant.get(tp, ())}
     if not wanted:
-        # Every group that is assigned these partitions already seems to be reading them over another connection. However, that connection
-        # may have just stopped fetching, or a new assignment may not have been reported yet.
+        # This connection does not appear to belong to any group: each group that is assigned these partitions is reading them over another
+        # connection. That information may be stale, however. The other connection may have just stopped fetching, or a new assignment may
+        # not have been reported yet.
         wanted = {group_id for tp in reader.level.reads for group_id in assigned.get(tp, ())}
         return tuple(sorted(wanted)) if len(wanted) == 1 else (NO_GROUP,)
     if any(rivals[tp] > len(vacant.get(tp, ())) for tp in reader.level.reads):
-        # More connections are reading this partition than the groups can account for, so at least one must belong to a standalone consumer.
+        # Each group has only one reader per partition. This partition has more readers than that allows, so at least one of them must be a
+        # standalone consumer.
         wanted.add(NO_GROUP)
     return tuple(sorted(wanted))
 
@@ -204,7 +208,7 @@ def _possible_groups(
 def _groups_without_reader(
     assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connection], now_ms: float
 ) -> dict[tuple[str, int], set[str]]:
-    """For each partition, return the groups that are assigned the partition but have no known connection reading it."""
+    """For each partition, return the groups that should be reading it, but for which no connection is known to be doing so."""
     vacant = dict(assigned)
     for reader in readers:
         if reader.reads_for and now_ms - reader.fetched_at_ms < READ_IDLE_MS:
@@ -219,9 +223,9 @@ def _groups_without_reader(
 def _count(connections: Sequence[Connection]) -> tuple[int, int]:
     """Return lower and upper bounds on the number of applications that own these connections.
 
-    Connections that produce to different topics on different brokers may belong to one application or to several. If they share an
-    explicitly configured client id, they are assumed to belong to one application until proven otherwise. No such assumption is made for a
-    library's default client id.
+    When connections produce to different topics on different brokers, it is unclear whether they belong to the same application. If they
+    share an explicitly configured client id, assume that they do until proven otherwise. Sharing a library's default client id is not
+    enough.
     """
     least = _max_concurrent(connections)
     if any(connection.producer_ids for connection in connections) or not is_default_id(connections[0].level.client_id):
@@ -230,7 +234,9 @@ def _count(connections: Sequence[Connection]) -> tuple[int, int]:
 
 
 def _max_concurrent(connections: Iterable[Connection]) -> int:
-    """The maximum number of concurrently used connections to one node, which is a lower bound on the number of applications."""
+    """Return the peak number of connections that were in use at the same time on any one node. There must be at least this many
+    applications.
+    """
     by_node: dict[int, list[Connection]] = {}
     for connection in connections:
         by_node.setdefault(connection.node_id, []).append(connection)
@@ -257,8 +263,8 @@ def _split(connections: Sequence[Connection]) -> list[list[Connection]]:
     if programs > 1:
         for mark in (_software, _host, _topics):
             parts = _connected_components(together, mark)
-            # Do not split the connections into more applications than are known to exist. A single application may write to different
-            # topics on different brokers.
+            # A single application may write to different topics on different brokers, so it can look like several applications. Split the
+            # connections only if the result matches the number of applications that are known to exist.
             if len(parts) > 1 and sum(map(_max_concurrent, parts)) == programs:
                 return [piece for part in parts for piece in _split(part)]
     return [together]

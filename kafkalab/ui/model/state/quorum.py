@@ -53,8 +53,8 @@ class QuorumTracker:
         members = self._quorum.members
         if event.epoch >= self._quorum.epoch:
             self._nodes.get_or_add(event.node_id, event.at_ms, change).is_controller = True
-            # Members report the new epoch shortly after the election. Update them now to keep the display consistent, but skip members that
-            # are isolated from the new leader, because they will not learn about the election.
+            # The members will not report the new epoch until shortly after the election. Update their state now to keep the display
+            # consistent. Skip members that are isolated from the new leader, because they will not learn about the election.
             for member in members.values():
                 is_behind = member.epoch < event.epoch or (member.node_id, member.epoch) == (event.node_id, event.epoch)
                 if is_behind and not self._faults.is_cut(member.node_id, event.node_id):
@@ -62,7 +62,8 @@ class QuorumTracker:
                     if not member.is_observer:
                         member.state = "leader" if member.node_id == event.node_id else "follower"
             gap_ms = self._set_leader(event.node_id, event.epoch, event.at_ms, change)
-        # The cause in the event only says that the new leader won a majority. Show why it started the election instead.
+        # Show why the new leader started the election. The event's own cause is less useful, because it only says that the leader won a
+        # majority.
         winner = members.get(event.node_id)
         cause = (winner.candidacy_cause if winner is not None else "") or event.cause
         election = QuorumElection(event.at_ms, event.node_id, event.epoch, event.votes, cause, gap_ms)
@@ -124,15 +125,15 @@ class QuorumTracker:
         self._failover.lead_row(self._failover.quorum, None, 0, at_ms)
 
     def refresh(self, at_ms: float, change: ChangeSet) -> None:
-        """Determine the active controller, which is the leader reported by the members with the latest epoch. That leader is ignored unless
-        it is running and can still commit records.
+        """Determine the active controller. It is the quorum leader according to the members that have the highest epoch, provided that this
+        leader is running and can still commit records.
         """
         leader_id, epoch = -1, self._quorum.epoch
         for member in self._quorum.members.values():
             if member.epoch > epoch or (member.epoch == epoch and leader_id < 0):
                 leader_id, epoch = member.leader_id, member.epoch
-        # Check explicitly for a resignation. After a leader resigns, all members, including the leader itself, still report it as the
-        # leader of its epoch.
+        # Check explicitly whether the leader has resigned. After a resignation, every member still reports the same leader for that epoch,
+        # including the member that resigned.
         has_resigned = (leader := self._quorum.members.get(leader_id)) is not None and (leader.state, leader.epoch) == ("resigned", epoch)
         if has_resigned or self._nodes.is_away(leader_id) or self._lacks_majority(leader_id):
             leader_id = -1
@@ -148,8 +149,8 @@ class QuorumTracker:
         return len(reached) <= len(controllers) // 2
 
     def _set_leader(self, leader_id: int, epoch: int, at_ms: float, change: ChangeSet) -> float:
-        """Set the quorum leader, or -1 for none. Returns how long the quorum was without a leader, or -1 if no leaderless period just
-        ended.
+        """Set the quorum leader (-1 for none). If this ends a period without a leader, return the length of that period. Otherwise, return
+        -1.
         """
         quorum = self._quorum
         if (quorum.leader_id, quorum.epoch) == (leader_id, epoch):

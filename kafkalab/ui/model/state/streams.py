@@ -39,8 +39,8 @@ class StreamsInstance:
 
 @dataclass(slots=True)
 class StreamsApplication:
-    """A Kafka Streams application. The fields after ``facts`` reflect the last sample. Most of them stay empty for an attached cluster,
-    whose connections are unknown.
+    """A Kafka Streams application. The fields after ``facts`` hold values from the latest sample. For an attached cluster, most of them
+    stay empty, because KafkaLab cannot see that cluster's connections.
     """
 
     level: GroupLevel
@@ -60,7 +60,8 @@ class StreamsApplication:
         """Apply the group state that the coordinator reported."""
         facts = level.streams or StreamsFacts()
         if level.group_type == "classic" and level.state != "Stable" and self.facts.subtopologies:
-            # Keep the known topology. It is derived from assignments, which are absent during a rebalance and after the application stops.
+            # Keep the last known topology. The topology is derived from assignments, and there are no assignments during a rebalance or
+            # after the application stops.
             facts = facts._replace(subtopologies=self.facts.subtopologies)
         self.level, self.facts, self.instances = level, facts, {}
         members = {member.member_id: member for member in level.members}
@@ -88,8 +89,8 @@ class StreamsApplication:
         self.restores = tuple(
             restores(self.level, connections, lambda *tp: None if (partition := find(*tp)) is None else partition.high_watermark)
         )
-        # Ignore fetch positions that do not match the current assignment. A connection's last fetch is still reported after the task or the
-        # partition leader has moved elsewhere.
+        # Ignore fetch positions that do not match the current assignment. Such positions occur because a connection's last fetch is still
+        # reported after the task or the partition leader has moved elsewhere.
         assigned = {(member.client_id, tp) for member in self.level.members for tp in member.assignment}
         positions: dict[tuple[str, int], int] = {}
         for connection in connections:
@@ -128,7 +129,7 @@ class StreamsApplications:
         self.by_id: Final[dict[str, StreamsApplication]] = {}
 
     def update(self, group_id: str, level: GroupLevel | None, now_ms: float) -> None:
-        """Apply a group's state. A classic group that becomes empty is still treated as the same Streams application."""
+        """Apply an update to a group's state. If a classic group becomes empty, it remains associated with its Streams application."""
         known = self.by_id.get(group_id)
         if level is None or (level.streams is None and level.members):
             self.by_id.pop(group_id, None)

@@ -1,4 +1,5 @@
-"""Tracks the transactions reported by coordinators, and the partitions on which those transactions hold back the last stable offset.
+"""Tracks the transactions that coordinators report. Also tracks the partitions where those transactions are blocking the last stable
+offset.
 
 A READ_COMMITTED consumer reads up to the last stable offset, which is the first offset of the oldest open transaction. A single producer
 that never commits therefore blocks all READ_COMMITTED consumers of the partition.

@@ -46,7 +46,7 @@ class GroupNarrator:
         self._tell(event, "●" if is_stable else "◌", Tone.OK if is_stable else Tone.MUTED, measure)
 
     def _tell(self, event: ev.GroupStateChanged, glyph: str, tone: Tone, *more: str) -> TimelineRow:
-        """Add a timeline row with the event's log message, omitting the names of the old and new group states."""
+        """Add a timeline row that shows the event's log message without the names of the group's old and new states."""
         headline = f"{group_in_state(event, self._timeline.voice)}, {generation(event, self._timeline.voice)}"
         words = Words(headline, short_cause(event.cause), trn("{n} member", "{n} members", event.members), *more)
         return self._timeline.add(event, glyph, tone, words, Link.group(event.group_id))

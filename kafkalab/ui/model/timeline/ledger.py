@@ -1,4 +1,4 @@
-"""Shows the loss of acknowledged records in the timeline and on the Failover tab."""
+"""Adds an entry to the timeline and the Failover tab when acknowledged records are lost."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.timeline.rows import EventWriters, JoinedRow, TimelineRows, dots
 
 MERGE_WINDOW_MS: Final = 30_000.0
-"""Record losses within this interval are merged into one timeline row. The number of lost records can keep growing, because an isolated
-stale leader continues to acknowledge writes.
+"""Data loss reports within this interval are merged into one timeline row. One incident can produce several reports, because an isolated
+former leader continues to acknowledge writes that will be lost.
 """
 
 

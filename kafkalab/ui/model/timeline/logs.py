@@ -32,8 +32,8 @@ class LogNarrator:
         }
 
     def _log_truncated(self, event: ev.LogTruncated) -> None:
-        # Do not show a metadata log truncation as a warning. Raft truncates only uncommitted records, which is routine after a contested
-        # election, even during a normal startup.
+        # Do not show a metadata log truncation as a warning, because Raft truncates only uncommitted records. Truncation is routine after a
+        # contested election, and can happen even during a normal startup.
         glyph, tone = ("▼", Tone.TEXT) if event.topic == METADATA_TOPIC else ("▲", Tone.WARN)
         self._timeline.tell(event, glyph, tone, Link.replica(event.topic, event.partition, event.node_id))
         # Start a new timeline row for any further ISR changes. If they were merged into an earlier row, a replica would appear to have

@@ -32,8 +32,8 @@ class MigrationProgress:
         self.level: MigrationLevel | None = None
         """None for a cluster that was not started with ZooKeeper."""
         self.copied: MetadataCopied | None = None
-        """The event that reported copying the metadata to KRaft. None if the metadata has not been copied yet, or was copied in an earlier
-        run.
+        """The event that was emitted when the metadata was copied to KRaft. None if the metadata has not been copied yet, or was copied in
+        an earlier run.
         """
         self.is_copied = False
         """Whether the metadata has been copied to KRaft, as last reported by a migration driver. The value is kept across quorum

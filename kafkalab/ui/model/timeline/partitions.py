@@ -79,7 +79,9 @@ class PartitionNarrator:
         self._timeline.tell(event, "⇄", tone, Link.of_partition(event.topic, event.partition))
 
     def partition_changed(self, event: ev.PartitionChanged, election: LeaderElection | None) -> None:
-        """Handle a leader, ISR or ELR change. ``election`` is None if the leader is unchanged, or if a later election is already known."""
+        """Handle a leader, ISR or ELR change. ``election`` is None if the leader is unchanged, or if a more recent election has already
+        been recorded.
+        """
         if election is not None:
             self._mark_election(event, election)
         if event.topic.startswith(OWN_PREFIX):
@@ -177,8 +179,8 @@ class PartitionNarrator:
             partition = self._partitions.find(event.topic, event.partition)
             # A new partition has no election time, because its initial leader is assigned without an election.
             since = -1.0 if partition is None or partition.election is None else partition.elected_at_ms
-            # Show the time since the election only if the write happened soon after it. A much later write may come from a producer that
-            # has only just started.
+            # Show the delay between the election and the write only if it is short. A long delay may simply mean that the producer started
+            # later.
             follows_election = 0 <= since <= event.at_ms <= since + FIRST_WRITE_WINDOW_MS
             after = tr("{span} after the election").format(span=format_ms(event.at_ms - since)) if follows_election else ""
             row = self._timeline.tell(event, "✓", Tone.OK, Link.of_partition(event.topic, event.partition), after)

@@ -25,8 +25,8 @@ ROWS_REMOVED_AT_ONCE: Final = 10_000
 JOIN_WINDOW_MS: Final = 1_000.0
 """An event can be merged into a row if it occurs within this time of the row's first event."""
 LATE_MAX_MS: Final = 60_000.0
-"""The maximum expected delay before an event arrives. Nodes report independently, so their events may arrive out of order. If the delay
-appears to be longer than this, a clock must have been set back.
+"""The maximum time by which an event is expected to be late. Events can arrive out of order because nodes report independently. If an event
+appears to exceed this limit, a clock must have been set back.
 """
 JOINABLE_MAX: Final = 256
 NAMES_SHOWN_MAX: Final = 4
@@ -54,7 +54,7 @@ class TimelineRow:
 
 @dataclass(slots=True)
 class JoinedRow:
-    """A timeline row that more events can still be merged into, along with the data needed to rebuild its text."""
+    """A timeline row that later events can be merged into. Also holds the data needed to rebuild the row's text after a merge."""
 
     row: TimelineRow
     names: list[str] = field(default_factory=list)

@@ -47,7 +47,8 @@ class _Browser(QTextBrowser):
         resource = super().loadResource(kind, name)
         if kind != QTextDocument.ResourceType.ImageResource or not resource:
             return resource
-        # Scale the image here. Qt's built-in scaling drops pixels, which makes the text in screenshots unreadable.
+        # Scale the image in advance instead of letting Qt scale it for display. Qt would simply drop pixels, which makes the text in
+        # screenshots unreadable.
         picture = QImage.fromData(resource)
         width = min(picture.width(), round(PICTURE_WIDTH_PX * self.devicePixelRatioF()))
         picture = picture.scaledToWidth(width, Qt.TransformationMode.SmoothTransformation)
@@ -90,7 +91,7 @@ class ManualDialog(FormDialog):
                 break
 
     def follow(self, link: QUrl) -> None:
-        """Open a link: manual pages in this dialog, lessons in the app, and everything else in the browser."""
+        """Open a link. Manual pages open in this dialog, lessons open in the app, and all other links open in the browser."""
         target = self.browser.source().resolved(link)
         if target.isLocalFile() and Path(target.toLocalFile()).parent.name == "lessons":
             self.lesson_chosen.emit(target.fileName().partition(".")[0])

@@ -34,7 +34,7 @@ def _chooser(name: str, choices: Mapping[str, str], chosen: str) -> Chooser:
 
 
 def _is_for_typing(keys: QKeySequence) -> bool:
-    """Whether a key sequence is needed for typing or navigating in text fields and tables."""
+    """Whether text fields or tables need this key sequence for typing or navigation."""
     *modifiers, key = keys.toString().split("+")
     return not keys.isEmpty() and not {"Ctrl", "Alt", "Meta"} & set(modifiers) and not (key[:1] == "F" and key[1:].isdigit())
 
@@ -166,7 +166,7 @@ class PreferencesDialog(FormDialog):
             field.setFixedWidth(120)
             field.setAccessibleName(title)
             form.addRow(title, field)
-        # Apply the limits only on close. Otherwise, a partly typed value (the "6" in "60") would be applied immediately and discard part of
+        # Apply the limits only when the dialog closes. Otherwise, typing "60" would briefly set a limit to 6, which would discard part of
         # the recording.
         self.finished.connect(self._save_limits)
         text = tr(

@@ -1,4 +1,4 @@
-"""Registration of actions that change the cluster. This module is imported before the window's first paint."""
+"""Registers actions that change the cluster. This module is imported at startup, before the window is first painted."""
 
 from __future__ import annotations
 
@@ -11,7 +11,9 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def add_change(context: WindowContext, action: Action) -> None:
-    """Register an action that modifies the cluster. Its menu placement and tooltip are taken from the first command that it runs."""
+    """Register an action that modifies the cluster. The first command that the action runs determines the action's menu placement and
+    tooltip.
+    """
     command = next(iter(action.commands))
     marks, tip = COMMANDS[command].marks, tip_of(command, f"lab.{command}(…)")
     context.registry.add(

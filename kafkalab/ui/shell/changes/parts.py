@@ -88,7 +88,7 @@ def chooser(name: str) -> Chooser:
 
 
 def stage_column(page: QWidget) -> QVBoxLayout:
-    """Give a page the central pane's background, and a vertical layout without margins."""
+    """Set up a page with a vertical layout, no margins, and the same background as the central pane."""
     set_background(page, "stage")
     column = vbox(on=page, margins=0, spacing=0)
     return column

@@ -1,4 +1,4 @@
-"""Covers the window while the cluster shuts down, and offers to quit without waiting."""
+"""An overlay that covers the window while the cluster shuts down. It lets the user quit without waiting."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class ClosingOverlay(QWidget):
 
     def begin(self) -> None:
         """Show the overlay."""
-        # The event filter runs on every frame, so avoid that overhead until the overlay is actually shown.
+        # Install the event filter only when the overlay is shown, because the filter adds overhead to every frame.
         self._window.installEventFilter(self)
         self.setGeometry(self._window.rect())
         self.refresh()

@@ -28,7 +28,7 @@ def context_menu(context: WindowContext, link: Link) -> QMenu:
     key = link.name if link.kind is LinkKind.PLACE else link.kind
     is_displayed = link == context.stage.page.subject
     offered = [spec for spec in context.registry if key in spec.on and not (is_displayed and not spec.menu)]
-    # If an action sets ``bar``, its ``order`` applies to the menu bar rather than the context menu, so use the default position here.
+    # Use the default position for actions that set ``bar``. Their ``order`` applies to the menu bar, not to the context menu.
     offered.sort(key=lambda spec: ORDER_OF_OTHERS if spec.bar else spec.order)
     folded = _FOLDED if link.kind in TOPIC_KINDS else ()
     for section in dict.fromkeys([*(name for name in _SECTIONS if name not in folded), *(spec.menu for spec in offered)]):

@@ -19,7 +19,9 @@ def dropped_paths(data: QMimeData) -> list[Path]:
 
 
 def handle_drop(context: WindowContext, paths: list[Path], position: QPoint) -> None:
-    """Handle dropped paths. If several handlers apply, offer them in a menu at ``position``."""
+    """Handle files or directories that were dropped onto the window. If several handlers apply, let the user choose from a menu at
+    ``position``.
+    """
     try:
         offers = [(handler, path) for path in paths for handler in context.drop_handlers if handler.accepts(path)]
     except OSError as error:

@@ -79,7 +79,7 @@ class Layouts(QObject):
             stage.choose_tab(key, settings.text(f"layout/tab/{key}", "", tabs))
         last = settings.text("layout/view", CLUSTER, [*stage.pages, *_OPENS_AS])
         stage.show_page(*_OPENS_AS.get(last, (last, "")))
-        # Defer building the restored tab, so that its imports do not delay the window's first frame.
+        # Build the restored tab later, so that importing its modules does not delay the window's first frame.
         stage.tab.waits_for_paint = stage.tab.built is None
 
     def keep_last(self) -> None:

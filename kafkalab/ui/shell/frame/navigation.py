@@ -138,8 +138,8 @@ class Navigation:
                 return
 
     def _find(self) -> None:
-        # The *Find* action never focuses the sidebar, because a user who has just selected a topic there most likely wants to search within
-        # that topic. The sidebar itself can be filtered just by typing.
+        # The *Find* action never moves the focus to the sidebar. A user who has just selected a topic there most likely wants to search
+        # within that topic. To filter the sidebar itself, the user can simply start typing.
         stage, timeline = self._context.stage, self._docks[TIMELINE]
         if (self._has_focus(timeline) and _focus_filter(timeline)) or _focus_filter(stage.tab):
             return

@@ -31,8 +31,8 @@ class Showing(QObject):
         self._subject: Link | None = None
         self._is_returning = False
         self._awaited: Link | None = None
-        """The entity whose page had to be closed because the entity does not exist at the point in time being viewed. The page is reopened
-        once it exists again.
+        """The entity whose page should be reopened. The page was closed because the entity does not exist at the point in time being
+        viewed. It reopens when the view reaches a time at which the entity exists.
         """
         context.selection.changed.connect(self._selected)
         context.selection.returned.connect(self._return_to_page)

@@ -27,8 +27,8 @@ from kafkalab.ui.widgets.filter_field import FilterField, type_into
 GAP: Final = 6
 EXPANDED_MAX: Final = 50
 HIDDEN_DIAGNOSED_MAX: Final = 24
-"""How many of the entities hidden under collapsed sidebar rows are checked for problems on each periodic refresh. There may be hundreds, so
-they are checked round-robin.
+"""The maximum number of hidden sidebar entries to check for problems in each periodic refresh. Collapsed rows can hide hundreds of entries,
+so the entries are checked round-robin.
 """
 
 
@@ -158,15 +158,15 @@ class Sidebar(QWidget):
         self._mark_visible_rows()
 
     def show_first_of(self, *links: Link | None) -> None:
-        """Highlight the first of the given entities that has a row in the sidebar. Collapsed folders are expanded to reveal a new
-        selection, but collapsed topics are not.
+        """Highlight the sidebar row for the first of the given entities that has one. If a newly selected row is inside a collapsed folder,
+        the folder is expanded. Collapsed topics stay collapsed.
         """
         self._hide_unlisted()
         current = self._tree.currentIndex()
         is_new = links != self._shown or not current.isValid()
         self._shown = links
         if not is_new and current.data(LinkRole) is None and self._tree.hasFocus():
-            # Do not move the highlight, because the user has navigated to a folder.
+            # The user has moved the highlight to a folder in the tree, so leave it there.
             return
         for index in filter(QModelIndex.isValid, map(self._model.index_of, links)):
             collapsed = [ancestor.data(LinkRole) for ancestor in _ancestors(index) if not self.tree_of(index).isExpanded(ancestor)]

@@ -141,8 +141,8 @@ class TimelinePanel(QWidget):
         return bisect_right(range(model.rowCount()), model.shown_until_ms, key=lambda row: getattr(model.row_at(row), "at_ms", inf))
 
     def reveal(self, link: Link) -> bool:
-        """Scroll to the latest row about a link's target, clearing the filter if it hides the row. Returns False if there is no
-        such row.
+        """Scroll to the latest row about the linked item. If the filter hides that row, clear the filter first. Returns False if there is
+        no such row.
         """
         for attempt in ("filtered", "all"):
             if attempt == "all" and self.filter.text():

@@ -34,7 +34,7 @@ AROUND: Final = 16
 read.
 """
 CAPTURED_REQUESTS: Final = 500
-"""How many captured Produce requests to search for record contents while the user is viewing the history."""
+"""While the user is viewing the history, record contents come from captured Produce requests. This is the number of requests to search."""
 
 
 class CellsRequest(NamedTuple):

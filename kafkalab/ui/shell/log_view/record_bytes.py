@@ -23,7 +23,7 @@ from kafkalab.ui.widgets.message_tree import MessageTree
 
 
 def show_record_bytes(context: WindowContext, node_id: int, topic: str, partition: int, offset: int) -> RecordBytesDialog:
-    """Open a non-modal dialog with the bytes of a record in one replica's log."""
+    """Open a non-modal dialog that shows a record's bytes as they are stored in one replica's log."""
     dialog = RecordBytesDialog(context, node_id, topic, partition, offset)
     dialog.present()
     return dialog

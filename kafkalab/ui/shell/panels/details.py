@@ -1,4 +1,4 @@
-"""The Details tab, which shows the properties and event history of the entity that a page is about."""
+"""The Details tab, which shows the properties and event history of the entity displayed on the current page."""
 
 from __future__ import annotations
 

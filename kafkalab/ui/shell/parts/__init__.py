@@ -1,1 +1,1 @@
-"""The parts of the main window that features reach through the window context."""
+"""The main window components that UI features can access through the window context."""

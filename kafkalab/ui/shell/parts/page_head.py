@@ -1,4 +1,4 @@
-"""The page header: title, summary line, buttons, and a diagnosis while there is a problem."""
+"""The page header, which contains the title, a summary line and buttons. When there is a problem, the header also shows a diagnosis."""
 
 from __future__ import annotations
 
@@ -168,7 +168,7 @@ class DiagnosisBox(QWidget):
         super().__init__()
         self.shown: Diagnosis | None = None
         self.leads_on: Callable[[NoticeAction], bool] = lambda action: True
-        """Returns whether the item that an action opens is available in this window. If it is not, the action gets no button."""
+        """A callback that returns whether this window can open an action's target. If it cannot, no button is shown for the action."""
         self.displayed: Diagnosis | None = None
         """The currently displayed problem, which is either ``shown`` or an entry in ``shown.others``."""
         self._position = 0
@@ -209,8 +209,8 @@ class DiagnosisBox(QWidget):
             return
         if before is None:
             announce(self, found.headline)
-        # If only the text has changed, stay on the problem that the user is viewing. Many diagnoses include a count or duration that
-        # changes constantly.
+        # If only the text has changed, keep showing the problem that the user is viewing. The text changes constantly for the many
+        # diagnoses that include a count or duration.
         if before is None or (before.tone, before.actions, len(before.others)) != (found.tone, found.actions, len(found.others)):
             self._position = 0
         self._display((found, *found.others))

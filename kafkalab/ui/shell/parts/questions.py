@@ -18,7 +18,7 @@ class Order:
     send: Callable[[], object]
     """Runs the command unchanged, if no confirmation is needed."""
     withdraw: Callable[[], object] = lambda: None
-    """Closes the dialog that issued the command, when a confirmation dialog replaces it."""
+    """Closes the dialog that issued the command. Called when a confirmation dialog is shown in its place."""
 
 
 class Questions:

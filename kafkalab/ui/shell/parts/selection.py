@@ -13,7 +13,9 @@ HISTORY_MAX: Final = 100
 
 
 class Selection(QObject):
-    """Tracks the selected entity, with browser-style *Back* and *Forward* navigation that skips entities that no longer exist."""
+    """Tracks the selected entity, and provides browser-style *Back* and *Forward* navigation. Navigation skips entities that no longer
+    exist.
+    """
 
     changed = Signal(object)
     returned = Signal(str)

@@ -54,8 +54,8 @@ class RequestsFocus:
 
 
 class Services:
-    """The services available in one window. Each attribute without a default is set in the ``install`` function of the feature that
-    provides it.
+    """The services available in one window. If an attribute has no default, the feature that provides the service sets it in its
+    ``install`` function.
     """
 
     programs: Programs
@@ -74,7 +74,7 @@ class Services:
         self.records_pages: list[RecordsPage] = []
         """The Records view and the Records tab, if they have been built."""
         self.connectors: Mapping[str, ConnectorSign] = {}
-        """The state of each connector, keyed by name. Empty while the app shows an earlier time."""
+        """The state of each connector, keyed by name. Empty while the user is viewing a past state."""
         self.connector_listeners: list[Callable[[], None]] = []
         """Called when :attr:`connectors` changes."""
         self.ledger_tiles: Callable[[str], list[QWidget]] = lambda page: []

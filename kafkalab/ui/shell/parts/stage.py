@@ -1,4 +1,5 @@
-"""The stage is the central pane. It shows one page, with a header, tabs, a diagnosis below the tabs, and messages at the bottom.
+"""The central pane, called the *stage*. It shows one page at a time. From top to bottom, it contains a header, tabs, a diagnosis, the tab's
+content, and messages.
 
 A tab's content is built when it is first shown, so that its imports do not delay startup.
 """
@@ -49,14 +50,14 @@ class Page:
     order: int
     kind: LinkKind = LinkKind.PLACE
     place: str = ""
-    """The key of this page's parent in the sidebar, or an empty string for a top-level page. If this is a detail page, the entities that it
-    can show are listed under that parent.
+    """The key of this page's parent in the sidebar, or an empty string for a top-level page. For a detail page, the sidebar lists the
+    individual entities under this parent.
     """
     thing: Callable[[], Link | None] | None = None
     """Returns the entity that a detail page is showing. None for all other pages."""
     parts: Collection[LinkKind] = ()
-    """The other kinds of entity that can be selected without leaving this detail page. Selecting any other kind opens that entity's own
-    page.
+    """The other kinds of entity that the user can select without leaving this detail page. Selecting an entity of an unlisted kind opens
+    that entity's own page.
     """
     buttons: Sequence[str] = ()
     """The action ids for up to two secondary buttons in the page header."""
@@ -65,7 +66,7 @@ class Page:
     """A widget to show at the right end of the tab bar."""
     help_page: str = ""
     remark: Callable[[], str] = str
-    """Short text, such as a count, to show on the right of the page's sidebar row. Not used for detail pages."""
+    """Short text, such as a count, to show on the right side of the page's row in the sidebar. Not used for detail pages."""
     rows: Callable[[], Sequence[Place]] | None = None
     """The rows to list under this page in the sidebar. Clicking any of them opens this page. Applies only to top-level pages."""
     is_tab: bool = False
@@ -96,11 +97,13 @@ class Tab(QWidget):
         self.facts: Callable[[], QAbstractItemModel] | None = None
         """Returns the tab's content in tabular form. Used for tabs that draw their own content."""
         self.is_about: LinkKind | None = None
-        """The kind of entity whose properties this tab already shows, so that the inspector does not need to repeat them."""
+        """The kind of entity that this tab describes. The inspector uses this to avoid repeating properties that the tab already shows."""
         self.has_own_notice = False
         """Whether the tab's content has its own area for reporting problems."""
         self.reserves_diagnosis_room = False
-        """Whether to always reserve space for a diagnosis, so that the content is not shifted or covered when a diagnosis appears."""
+        """Whether to always reserve space for a diagnostic message, so that the message does not shift or cover the content when it
+        appears.
+        """
         self.asks_cluster = False
         """Whether the content comes from the running cluster rather than the model. Such content cannot be rewound."""
         self.takes_focus = False
@@ -211,8 +214,8 @@ class Stage(QWidget):
 
     @property
     def shows_own_notice(self) -> bool:
-        """Whether the current tab reports problems in its own notice, and that notice is guaranteed to be visible. If the tab is taller
-        than the page, the notice could scroll out of view.
+        """Whether the current tab has its own notice for problems and is short enough to fit on the page. In a taller tab, the notice could
+        scroll out of view.
         """
         return self.tab.has_own_notice and self.tab.minimumSizeHint().height() <= self._scroll.height() + self._diagnosis_room.height()
 
@@ -283,8 +286,8 @@ class Stage(QWidget):
         self._place_diagnosis()
 
     def _place_diagnosis(self) -> None:
-        """Position the diagnosis box. To avoid moving the content while the mouse is over it, a new diagnosis is overlaid on top of the
-        content until the mouse leaves.
+        """Position the diagnosis box. If a new diagnosis arrives while the mouse is over the page, the box is shown as an overlay until the
+        mouse leaves. This keeps the content from shifting under the pointer.
         """
         box, room, tab = self.diagnosis, self._diagnosis_room, self._shown
         height = 0 if box.shown is None else box.fit_width(self.width())

@@ -1,4 +1,4 @@
-"""The panels' style sheet: a rule for each value of the ``role`` property."""
+"""The style sheet for panels. It has one rule for each value of the ``role`` property."""
 
 from __future__ import annotations
 

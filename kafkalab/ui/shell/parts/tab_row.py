@@ -97,7 +97,7 @@ class TabRow(QWidget):
         corner.hide()
 
     def show_tabs(self, tabs: Sequence[TabLabel], current: tuple[str, str], corner: QWidget | None) -> None:
-        """Show a page's tabs, and select the tab whose page key and tab key are ``current``."""
+        """Show a page's tabs and select ``current``, which is a (page key, tab key) pair."""
         if self._shown == (tabs, current):
             return
         self._shown, self._entries = (tabs, current), _entries(tabs)

@@ -149,8 +149,8 @@ class TopBar(QWidget):
         self._fit()
 
     def _fit(self) -> None:
-        """In a narrow window or during a replay, shrink the command palette field so that it shows only its shortcut. Also hide the warning
-        that other machines can connect.
+        """Make the top bar compact if the window is narrow or a replay is running. This shrinks the command palette field to show only its
+        shortcut, and hides the warning that the cluster is reachable from other machines.
         """
         is_wide = self.width() >= WIDE_FROM and not self._is_replaying
         self._hint.setVisible(is_wide)
@@ -159,11 +159,11 @@ class TopBar(QWidget):
         self._open.setVisible(self._is_open and is_wide)
 
     def add_replay_bar(self, bar: QWidget) -> None:
-        """Add the bar that replaces the bootstrap address during a replay. The caller manages its visibility."""
+        """Add the replay bar, which is shown in place of the bootstrap address during a replay. The caller shows and hides the bar."""
         self._row.insertWidget(self._row.indexOf(self._keys), bar, REPLAY_STRETCH)
 
     def set_replaying(self, is_replaying: bool) -> None:
-        """Hide the bootstrap address to make room for the replay bar, or show it again."""
+        """Hide the bootstrap address during a replay to make room for the replay bar. Show the address again when the replay ends."""
         if is_replaying != self._is_replaying:
             self._is_replaying = is_replaying
             self.bootstrap.setVisible(not is_replaying)

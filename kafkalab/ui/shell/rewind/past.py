@@ -1,4 +1,4 @@
-"""Rewind and playback actions, recording limits, and the bar that appears while the user is viewing the history."""
+"""Provides the rewind and playback actions, the recording limits, and the bar that is shown while the user views the history."""
 
 from __future__ import annotations
 
@@ -104,10 +104,10 @@ def _change_speed(player: Player, step: int) -> None:
 
 
 class PastBar(QWidget):
-    """The bar that appears while the user is viewing the history. It also indicates if the current tab does not support rewinding.
+    """The bar that appears while the user is viewing the history. It also shows a note when the current tab does not support rewinding.
 
-    When a cluster is running, this widget is embedded in the top bar, so that the page does not shift when a replay starts. When a
-    recording file is open, it is always visible in its own row.
+    For a running cluster, this widget is embedded in the top bar, so that the page does not shift when a replay starts. For a recording
+    file, the widget has its own row and is always visible.
     """
 
     def __init__(self, context: WindowContext) -> None:
@@ -125,7 +125,7 @@ class PastBar(QWidget):
         context.stage.tab_changed.connect(self.refresh)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """In a narrow bar, hide the compare button to leave room for the text. The action is also in the View menu."""
+        """If the bar is narrow, hide the compare button to leave room for the text. The action remains available in the View menu."""
         super().resizeEvent(event)
         self._compare.setVisible(self.width() >= COMPARE_FROM)
 

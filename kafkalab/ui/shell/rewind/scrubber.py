@@ -98,7 +98,7 @@ class Scrubber(QWidget):
         return max(self._marks(self._time_at(x - SNAP_PX), self._time_at(x + SNAP_PX), MARK_PX), key=_severity, default=None)
 
     def refresh(self) -> None:
-        """Redraw the slider if anything on it has moved far enough to be noticeable."""
+        """Redraw the slider only if any of its elements has visibly moved."""
         rows, player = self._history.live.timeline, self._player
         end_ms = self._history.end_ms
         state = end_ms // 2_000, rows[-1].number if rows else -1, player.is_past and round(self.x_of(player.at_ms))

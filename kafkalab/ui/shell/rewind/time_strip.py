@@ -30,8 +30,8 @@ DROPPED_TIP: Final = translatable(
     "These events were dropped because they arrived faster than the app could process them. Rates and offsets are not affected."
 )
 _LONG_NAME: Final = re.compile(r"\S{65,}")
-"""Matches very long names in an event's text, so that they can be shortened. The pattern finds any such name, not just the subject of the
-event. Kafka's error names and most config names are too short to match.
+"""Matches very long names in an event's text, so that they can be shortened. It matches every long name in the text, not just the resource
+that the event is about. Kafka's error names and most config names are too short to match.
 """
 
 Shapes = Sequence[Sequence[tuple[int, int]]]
@@ -147,8 +147,8 @@ class TimeStrip(QWidget):
         cluster = self._context.cluster
         self.scrubber.refresh()
         if cluster.timeline:
-            # In two cases, show the newest event instead of the most important one. During a mystery lesson, the most important event could
-            # give away the cause. After stepping to an event, the user expects to see that event.
+            # There are two cases where we show the newest event instead of the most important one. The first is a mystery lesson, where the
+            # most important event could give away the cause. The second is when the user has stepped to an event and expects to see it.
             shows_newest = self._context.hides_diagnoses or self._context.player.is_at_event
             row = cluster.timeline[-1] if shows_newest else most_important_recent(cluster.timeline, cluster.now_ms)
             self._time.set_text(format_clock_second(row.at_ms))

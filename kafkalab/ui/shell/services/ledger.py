@@ -16,8 +16,8 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Diagnosis
 
 _DIAGNOSED: Final = ("lost", "duplicated", "reordered", "skipped")
-"""The ledger counts that trigger a warning, most severe first. Records with an unknown delivery outcome and records that were fetched again
-do not trigger warnings, because both are normal in Kafka.
+"""The ledger counts that trigger a warning, most severe first. Unknown delivery outcomes and repeated fetches are normal in Kafka, so they
+do not trigger warnings.
 """
 
 

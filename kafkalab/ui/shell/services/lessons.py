@@ -16,5 +16,5 @@ FOLDER: Final = "folder"
 
 
 def lessons_of(context: WindowContext) -> LessonCourse:
-    """The lessons available in a window. A window that shows a recording has none."""
+    """Return the lessons available in a window. No lessons are available while the window shows a recording."""
     return context.findChild(LessonCourse) or LessonCourse(context.settings, context, is_offered=context.has_cluster)

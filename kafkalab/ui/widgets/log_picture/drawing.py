@@ -80,7 +80,7 @@ class OffsetsLabel(NamedTuple):
 
 
 def placed(row: int, lane: LogLane, axis: Axis, top: float, cells: Cells | None) -> Placed:
-    """Position a row of the log view, and attach the record contents that were loaded for that row."""
+    """Compute the position of a row in the log view, and attach the record contents that were loaded for that row."""
     if cells is None:
         return Placed(row, lane, axis, top, {}, range(0))
     return Placed(row, lane, axis, top, {cell.offset: cell for cell in cells.cells}, range(cells.first_offset, cells.end_offset))
@@ -333,8 +333,8 @@ class Drawing:
                 self.labels.append(OffsetsLabel(rect, partition, range(mark.offset, mark.offset + 1), mark.words))
 
     def _draw_line(self, mark: OffsetMark, lanes: Sequence[Placed], x: float, words_y: float) -> None:
-        """Draw the vertical line for an offset marker. Leave a gap where it would cross a note, or a replica whose log diverged before this
-        offset.
+        """Draw the vertical line for an offset marker. The line is not drawn across text labels, or across replicas whose logs diverged
+        before this offset.
         """
         ink, last = colour(self._theme.tone(mark.tone)), lanes[-1].top + CELL_HEIGHT
         is_common = self._scene.is_one_partition
@@ -368,8 +368,8 @@ class Drawing:
         """Draw a legend for the record states that are visible. If space is limited, list only the unusual states."""
         entries: list[tuple[Look | None, str]] = [(None, self._segment_words)] if self._segment_words else []
         if RecordKind.COMMITTED in self._legend:
-            # Omit UNREAD from the legend. A share group's UNREAD records are drawn in the same style as the COMMITTED records in the
-            # replica rows.
+            # Omit UNREAD from the legend, because it has no distinct style. A share group's UNREAD records look the same as the COMMITTED
+            # records in the replica rows.
             self._legend.pop(RecordKind.UNREAD, None)
         if RecordKind.PENDING in self._legend:
             # Omit UNREAD from the legend. UNREAD and PENDING records look the same, and the PENDING label applies to both.

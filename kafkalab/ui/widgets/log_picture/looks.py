@@ -39,7 +39,7 @@ def _tinted(panel: str, tone: str, share: float) -> str:
 
 @cache
 def record_styles(theme: Theme, topic: int) -> dict[RecordKind, Look]:
-    """Return the drawing style for each record state, based on the topic's color."""
+    """Return the drawing style for each record state. The styles are derived from the topic's color."""
     base = topic_colour(topic, theme)
     pale, amber, red = _tinted(theme.panel, base, PALE), _tinted(theme.panel, theme.warn, TINT), _tinted(theme.panel, theme.error, TINT)
 

@@ -59,7 +59,7 @@ class Overview(QWidget):
             frame = QRectF(min(axis.x_of(placement.axis.first), axis.right - width), 0, width, HEIGHT)
             rounded(painter, frame, 3, theme.selection, None)
             wide = placement.lane.wide_segments(axis.first, axis.end, ceil(SEGMENT_WIDTH_MIN / axis.step))
-            # If segments are too narrow to draw each boundary, draw evenly spaced ticks instead.
+            # If the segments are too narrow for their boundaries to be drawn individually, draw evenly spaced ticks instead.
             for tooth in {axis.x_of(segment.base_offset) // TEETH_APART for segment in set(placement.lane.segments).difference(wide)}:
                 painter.fillRect(QRectF(tooth * TEETH_APART, 1, 1, HEIGHT / 2), colour(theme.off))
             for segment in wide:

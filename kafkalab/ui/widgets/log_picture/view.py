@@ -159,7 +159,7 @@ class LogPicture(PaintedView):
             self._glide.start()
 
     def _remaining_glide(self) -> float:
-        """The remaining animation distance: how many pixels the cells are to the right of their final positions."""
+        """How far the cells still have to slide left to reach their final positions, in pixels."""
         return float(self._glide.currentValue()) if self._glide.state() is QVariantAnimation.State.Running else 0.0
 
     def facts(self) -> tuple[list[str], list[list[str]]]:

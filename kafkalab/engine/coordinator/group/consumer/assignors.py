@@ -162,8 +162,8 @@ class _Pool:
 
 
 def _level(loads: Sequence[int], amount: int) -> int:
-    """Return the minimum number of partitions per member after ``amount`` more partitions are assigned, assuming that each one goes to the
-    member that has the fewest.
+    """Simulate assigning ``amount`` more partitions, giving each one to the member that currently has the fewest. Return the lowest
+    partition count that any member ends up with.
 
     :param loads: the members' current partition counts, in ascending order.
     """

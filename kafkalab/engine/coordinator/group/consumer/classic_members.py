@@ -1,8 +1,9 @@
 """Serves consumer group members that use the classic protocol.
 
-The coordinator also computes the assignments for these members. JoinGroup takes the place of a heartbeat that changes the member's state.
-The request carries the subscription and the owned partitions, and the response returns the member epoch as the generation id. The SyncGroup
-response contains the assignment. A Heartbeat response tells the member to rejoin when it must revoke partitions or can receive new ones.
+The coordinator also computes the assignments for these members. They use JoinGroup where other members would use a heartbeat to change
+their state. The JoinGroup request carries the subscription and the owned partitions, and the response returns the member epoch as the
+generation id. The SyncGroup response contains the assignment. When a member must revoke partitions or can receive new ones, a Heartbeat
+response tells it to rejoin.
 """
 
 from __future__ import annotations
@@ -169,9 +170,8 @@ class ClassicMembers:
             member.epoch < group.assignment_epoch
             or member.state is MemberState.UNREVOKED_PARTITIONS
             or (member.state is MemberState.UNRELEASED_PARTITIONS and not _has_unreleased_partitions(group, member))
-            # If all members use the classic protocol, only a JoinGroup request triggers a new assignment, so tell this member to rejoin.
-            # Apache Kafka does not do this. There, when the last member that uses the consumer protocol leaves, its partitions stay
-            # unassigned.
+            # Tell this member to rejoin. Once all members use the classic protocol, only a JoinGroup request triggers a new assignment.
+            # Apache Kafka omits this step, so partitions stay unassigned after the last consumer-protocol member leaves.
             or (group.epoch > group.assignment_epoch and all(other.classic is not None for other in group.members.values()))
         ):
             self._await_rejoin(group, member)
@@ -223,8 +223,8 @@ class ClassicMembers:
 
 
 def _supports(group: ConsumerGroup, protocol_type: str, names: Iterable[str]) -> bool:
-    """Whether a joining member has a client-side assignor in common with all the classic members. This is only a compatibility check,
-    because the coordinator computes the assignment.
+    """Whether a joining member supports a client-side assignor that all the classic members also support. This is only a compatibility
+    check. The assignor is never run, because the coordinator computes the assignment.
     """
     common = set(names)
     for member in group.members.values():

@@ -72,7 +72,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
         self.append(change, lambda error: respond({"error_code": error} if error else body), cause)
 
     def _replace_classic(self, change: Change[ConsumerGroup], classic: ClassicGroup) -> None:
-        """Convert a classic group when a member joins it with the consumer protocol.
+        """Convert a classic group to a consumer group when a member joins using the consumer protocol.
 
         :raises ApiError: GROUP_ID_NOT_FOUND if the group has members and cannot be upgraded.
         """

@@ -4,7 +4,7 @@ These rules ensure that no partition has two owners:
 
 * A member that must revoke partitions stays in its epoch until its heartbeats no longer list those partitions as owned.
 * It then moves to the target assignment's epoch and receives each new partition that has no other owner.
-* It can consume those partitions while it waits for other members to release the remaining partitions.
+* The member can consume the partitions that it already has while it waits for other members to release the rest.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Finds the topics that match regular expression subscriptions.
 
-Topic names are matched in short time slices, so that a slow expression from a client cannot block the node's event loop.
+Topic names are matched in short time slices, so that a client cannot block the node's event loop by sending a slow regular expression.
 """
 
 from __future__ import annotations
@@ -108,8 +108,8 @@ class RegexRefresh:
         self._on_resolved = on_resolved
 
     def refresh_if_due(self, group: ConsumerGroup, sees_topic: Callable[[str], bool] | None) -> None:
-        """Start resolving the group's regular expressions again if an expression or a topic has been added, or if the previous results are
-        too old.
+        """Start resolving the group's regular expressions again, if needed. A refresh is needed when an expression or a topic has been
+        added, or when the previous results are too old.
 
         As in Kafka, the matching topics are filtered using the permissions of the member that triggered the refresh, and the result applies
         to the whole group.

@@ -31,7 +31,7 @@ def update_target(change: Change[ConsumerGroup], image: MetadataImage, *, defaul
             topic_ids = ids_by_names[names] = topic_ids_of(names, image)
         subscribers[member_id] = Subscriber(topic_ids, group.target_of(member_id), member.instance_id)
     counts = {topic_id: len(image.topics_by_id[topic_id].partitions) for topic_id in frozenset().union(*ids_by_names.values())}
-    # Fall back to the default assignor, because a previous coordinator may have accepted one that this broker does not support.
+    # Fall back to the default assignor. A previous coordinator may have accepted an assignor that this broker does not support.
     assign = ASSIGNORS.get(group.preferred_assignor(default_assignor), ASSIGNORS[default_assignor])
     for member_id, target in assign(subscribers, counts).items():
         if member_id not in group.targets or target != group.targets[member_id]:

@@ -1,1 +1,1 @@
-"""Shared code for epoch-based groups, such as consumer and streams groups, in which the coordinator computes assignments."""
+"""Code shared by epoch-based groups, such as consumer and streams groups. In these groups, the coordinator computes the assignments."""

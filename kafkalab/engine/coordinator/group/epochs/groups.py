@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
 
 EXPIRY_RETRY_MS: Final = 500
-"""The delay before retrying a member removal whose records could not be written."""
+"""How long to wait before trying again to remove a member, if writing the records for the removal failed."""
 
 
 class EpochGroups(ABC, Generic[GroupT, MemberT]):
@@ -75,8 +75,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
     # --- records -------------------------------------------------------------------------------
 
     def replay(self, group_id: str, key: RecordKey, value: RecordValue | None) -> None:
-        """Apply a record while the log is loading. Records created after loading are not replayed, because they are applied in memory
-        before they are written to the log.
+        """Apply a record while the log is loading. Once loading has finished, this method is no longer used: new records are applied in
+        memory first and then written to the log.
 
         :raises DecodeError: if the group id belongs to a classic group.
         """
@@ -102,8 +102,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
             del self.by_id[group_id]
 
     def _apply_late_tombstone(self, group_id: str, key: RecordKey) -> None:
-        """Apply a group tombstone that was committed after the delete request had timed out. The group was restored in memory when the
-        request timed out, so it has to be removed again.
+        """Apply a group tombstone that was committed late. When the delete request timed out, the group was restored in memory. The
+        deletion has now succeeded after all, so the group must be removed again.
         """
         group = self.by_id.get(group_id)
         if group is not None and group.is_empty and key not in self._context.writes.pending_keys():
@@ -116,7 +116,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         """Write a group change to the log. Call ``answer`` once this change and all earlier changes are committed.
 
         :param cause: the reason for the group's state change, if any.
-        :param silent_ms: the session timeout, if the change removes a member that stopped sending heartbeats.
+        :param silent_ms: the session timeout that expired. Set only when a member is removed because it stopped sending heartbeats.
         :param is_late: whether the change removes a member that exceeded the rebalance timeout.
         """
         if not change.records:
@@ -207,7 +207,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         raise ApiError(Errors.GROUP_ID_NOT_FOUND, f"Group {group_id} not found.")
 
     def not_of_this_type(self, group_id: str) -> ApiError:
-        """Build the error for a group id that belongs to a different group type."""
+        """Build the error to return when the group id refers to a group of a different type."""
         return ApiError(Errors.GROUP_ID_NOT_FOUND, f"Group {group_id} is not a {self.kind.group_type} group.")
 
     def _replace_classic(self, change: Change[GroupT], classic: ClassicGroup) -> None:
@@ -324,8 +324,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         self.expire_later("revocation", group, member, timeout_ms, cause, epoch=member.epoch)
 
     def expire(self, group_id: str, member_id: str, answer: Callable[[Errors], None]) -> None:
-        """Force a member's session to expire. Fault injection uses this because LeaveGroup does not support streams groups or share
-        groups.
+        """Force a member's session to expire. Fault injection needs this method to remove members from streams groups and share groups,
+        which do not support LeaveGroup.
         """
         change = Change(self.existing(group_id))
         member = change.group.member(member_id)

@@ -14,7 +14,9 @@ class GroupTopics:
     def __init__(self) -> None:
         self.image = MetadataImage()
         self.last_created_offset = -1
-        """The metadata offset at which new topics were last seen. Regular expressions that were resolved before this offset are stale."""
+        """The metadata offset at which a topic creation was last detected. Any regular expression that was resolved before this offset must
+        be resolved again.
+        """
         self._hashes: dict[str, int] = {}
 
     def update(self, delta: MetadataDelta, image: MetadataImage) -> frozenset[str]:

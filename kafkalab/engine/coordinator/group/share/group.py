@@ -66,8 +66,8 @@ class ShareGroup(EpochGroup[ShareMember]):
         super().__init__(group_id)
         self.targets: dict[str, Target] = {}
         self.initializing: Target = {}
-        """Partitions whose share state is still being initialized. The share coordinator has not confirmed them yet, but may already have
-        stored their state.
+        """Partitions whose share state is still being initialized. The share coordinator has not confirmed the initialization yet, but may
+        already have stored the state.
         """
         self.initialized: Target = {}
         """Partitions whose share state is initialized. Only these partitions can be assigned to members."""

@@ -69,7 +69,7 @@ class StreamsGroup(EpochGroup[StreamsMember]):
         self.wants_description = True
         self.shutdown_requester: str | None = None
         self.endpoints_epoch = 0
-        """The endpoint information epoch. It is updated whenever there is a change to any member that has an endpoint."""
+        """The epoch of the group's endpoint information. It is updated whenever a member with an endpoint changes."""
         self.offsets: dict[str, Mapping[Task, int]] = {}
         self.end_offsets: dict[str, Mapping[Task, int]] = {}
 
@@ -174,8 +174,8 @@ class StreamsGroup(EpochGroup[StreamsMember]):
         )
 
     def tombstone_keys(self) -> list[RecordKey]:
-        # Always write a tombstone for the target assignment, even if the group never had one. Without it, Kafka fails to replay the group's
-        # own tombstone.
+        # Always write a tombstone for the target assignment, even if the group never had a target assignment. Otherwise, Kafka fails when
+        # it replays the tombstone for the group itself.
         members = [key for kind in self.member_keys for key in self.records if type(key) is kind]
         last = (StreamsGroupTargetAssignmentMetadataKey, StreamsGroupMetadataKey, StreamsGroupTopologyKey)
         return [*members, *(key(self.group_id) for key in last)]

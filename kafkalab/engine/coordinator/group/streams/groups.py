@@ -59,8 +59,8 @@ UNCHANGED: Final[StreamsGroupHeartbeatResponse.Body] = {
     "warmup_tasks": None,
     "partitions_by_user_endpoint": None,
 }
-"""The response fields for an unchanged assignment. They must be explicitly null, because an omitted list would be encoded as empty and
-would revoke the member's tasks.
+"""The response fields for an unchanged assignment. They must be set to null explicitly. If they were omitted, they would be encoded as
+empty lists, which would revoke the member's tasks.
 """
 CreateTopics = Callable[[Sequence[InternalTopic]], str]
 """A callback that requests the creation of internal topics on behalf of the client. It returns the failure reason, if any."""
@@ -181,7 +181,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             "task_offset_interval": self._setting(group.group_id, GroupSetting.STREAMS_TASK_OFFSET_INTERVAL),
             "acceptable_recovery_lag": self._setting(group.group_id, GroupSetting.STREAMS_RECOVERY_LAG),
             "status": [{"status_code": code, "status_detail": detail} for code, detail in statuses],
-            # Also request a topology description from joining members. A new application instance may use different processors even if its
+            # Also ask each joining member for a topology description. A new application instance may use different processors even if its
             # topics are unchanged.
             "topology_description_required": not is_stale and (group.wants_description or request.member_epoch == 0),
             "endpoint_information_epoch": group.endpoints_epoch,
@@ -222,7 +222,8 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         epoch = -1 if group.topology is None else group.topology.epoch
         if request.topology_epoch != epoch:
             raise invalid(f"Topology epoch {request.topology_epoch} does not match the group's current topology epoch {epoch}.")
-        # Stop requesting topology descriptions even if this one is rejected. The other members would only send the same description.
+        # Stop asking members for a topology description, even if this description turns out to be invalid. Every other member would send
+        # the same description.
         group.wants_description = False
         group.description = processors_of(request.topology_description)
         self.telemetry.touch(group)

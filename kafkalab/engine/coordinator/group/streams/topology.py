@@ -62,7 +62,9 @@ def sources_of(part: Subtopology) -> tuple[str, ...]:
 
 
 def copartitioned(part: Subtopology) -> list[tuple[str, ...]]:
-    """Return the sets of topics that must have the same partition count because they are joined."""
+    """Return the sets of co-partitioned topics. The topics in each set are joined with each other, so they must have the same partition
+    count.
+    """
     repartitioned = [topic.name for topic in part.repartition_source_topics]
     return [
         (*_names_at(part.source_topics, group.source_topics), *_names_at(repartitioned, group.repartition_source_topics))

@@ -1,6 +1,6 @@
 """Defines how sessions and ZAB transactions are serialized.
 
-Both are stored on disk, so changing the encoding requires a new data directory format.
+Sessions and transactions are stored on disk, so changing their encoding requires a new version of the data directory format.
 """
 
 from __future__ import annotations
@@ -27,7 +27,9 @@ class TransactionKind(IntEnum):
     ATTACH = 1
     """A connection opens or resumes a session. The payload is the requested :class:`SessionEntry`."""
     REQUEST = 2
-    """A write or closeSession request. The payload is the connection's identities, then the request frame without its length prefix."""
+    """A write or closeSession request. The payload contains the connection's authenticated identities, followed by the request frame
+    without its length prefix.
+    """
     EXPIRE = 3
     """A session expires. There is no payload."""
 

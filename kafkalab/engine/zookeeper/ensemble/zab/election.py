@@ -18,8 +18,8 @@ FINALIZE_WAIT_MS: Final = 100.0
 
 
 class ZabVote(NamedTuple):
-    """A vote for a leader candidate, including how recent the candidate's transaction history is. Votes are ordered so that ``max()``
-    selects the best candidate.
+    """A vote for a leader candidate. The vote also records how up to date the candidate's transaction history is. Votes are ordered so that
+    ``max()`` selects the best candidate.
     """
 
     epoch: int
@@ -37,8 +37,8 @@ class FastLeaderElection(ZabRole):
         self._own = self._vote = ZabVote(self._history.current_epoch, self._history.last_zxid, member.node_id)
         self._votes: dict[int, ZabVote] = {}
         self.early_followers: dict[int, QuorumPacket] = {}
-        """Requests from peers to become followers, received while this server is still in the election. This happens when a peer learns the
-        result first.
+        """Requests from peers that want to follow this server, received before this server has finished the election. A peer can send its
+        request early if it learns the result first.
         """
 
     def begin(self) -> None:

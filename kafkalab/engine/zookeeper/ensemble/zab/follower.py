@@ -39,8 +39,8 @@ class ZabFollower(ZabRole):
         """The last zxid that this follower received during its initial synchronization with the leader."""
         self._acked_zxid = -1
         self._origins: deque[Any] = deque()
-        """The ``origin`` values passed to ``submit``, for transactions that the leader has not proposed yet. The leader proposes
-        transactions in submission order.
+        """The ``origin`` argument of each submitted transaction that the leader has not proposed yet. The leader proposes transactions in
+        the order in which they were submitted.
         """
         self._silent_beats = 0
 
@@ -124,8 +124,8 @@ class ZabFollower(ZabRole):
                 self._leave(translatable("leader {leader} sent a corrupt proposal"))
                 return
             for proposal in proposals:
-                # If this server submitted the proposed transaction, it must be the oldest one that is still pending here. Transactions
-                # submitted over earlier connections cannot be mistaken for it, because they were proposed before this follower resumed
+                # If this server submitted the transaction, the proposal belongs to this server's oldest pending request. It cannot belong
+                # to a request from an earlier connection to the leader, because those requests were proposed before this follower resumed
                 # serving clients.
                 if proposal.server_id == member.node_id and self._origins:
                     self._history.origins[proposal.zxid] = self._origins.popleft()

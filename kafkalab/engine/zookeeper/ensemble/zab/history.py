@@ -117,7 +117,8 @@ class ZabHistory:
             damaged.append(self._snapshots.path(zxid))
         self._unapplied.extend(self._log.load(self.applied_zxid))
         for snapshot in damaged:
-            # Rename the corrupt snapshot. Otherwise, snapshot retention would count it as a valid snapshot, and would eventually delete it.
+            # Rename the corrupt snapshot so that it is ignored when old snapshots are purged. Otherwise, it would count toward the number
+            # of retained snapshots, and would eventually be deleted.
             storage.rename(snapshot, damaged_path(storage, snapshot))
         path = directory / "epochs"
         if not storage.exists(path):

@@ -70,8 +70,8 @@ class ReplicatedState(Protocol):
         """
 
     def handle_heartbeat(self, payload: bytes) -> None:
-        """Handle the data in a follower's heartbeat. This is called on a leader that is serving clients, and only if the data is
-        not empty.
+        """Handle the data in a follower's heartbeat. Called on the leader while it is serving clients. Not called for heartbeats that carry
+        no data.
         """
 
 

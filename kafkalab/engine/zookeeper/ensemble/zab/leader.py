@@ -68,7 +68,7 @@ class ZabLeader(ZabRole):
         self._submitted: list[tuple[int, bytes, Any]] = []
         """The transactions that have been submitted but not yet proposed, as (server id, payload, origin) tuples.
 
-        They are proposed together at the end of the current event loop iteration, using one packet and one disk write.
+        At the end of the current event loop iteration, these transactions are proposed together in one packet and one disk write.
         """
         self._next_zxid = 0
         self._sync_requests: deque[tuple[int, int, Learner | None]] = deque()

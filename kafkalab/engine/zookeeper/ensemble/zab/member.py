@@ -23,7 +23,7 @@ its peers had timed out.
 
 @dataclass(slots=True, kw_only=True)
 class ZabMember:
-    """The ZooKeeper server state that is kept when the server switches between the looking, following and leading roles."""
+    """The part of a ZooKeeper server's state that survives transitions between LOOKING, FOLLOWING and LEADING."""
 
     node_id: int
     voters: tuple[int, ...]

@@ -25,7 +25,7 @@ log = logging.getLogger(logger_name(__name__))
 
 
 class NumberedFiles:
-    """The files in a directory whose names consist of a prefix and a zxid."""
+    """Manages a directory of numbered files. Each file name consists of a prefix and a zxid."""
 
     def __init__(self, storage: Storage, directory: Path, prefix: str) -> None:
         self._storage = storage
@@ -92,8 +92,8 @@ class ZabLog:
         if is_unfinished(tail):
             log.info("%s has an incomplete write after transaction %#x: truncating %d bytes", path, end_zxid, len(tail))
             return
-        # Damage at the end of the log must not prevent startup, because a power loss can corrupt transactions that were never acknowledged.
-        # Keep a copy of the damaged data.
+        # Save a copy of the damaged data and continue starting up. Damage at the end of the log is not fatal, because a power loss can
+        # corrupt transactions that were never acknowledged.
         kept = damaged_path(self._storage, self._files.path(end_zxid))
         self._storage.replace(kept, tail)
         log.warning(
