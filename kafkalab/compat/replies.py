@@ -235,7 +235,9 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
     "The * wildcard only works as the entire resource name. To match a prefix, remove the * and use a prefixed ACL.": (
         "A star matches all topics only as the whole name. For a prefix, leave it out and make the ACL prefixed."
     ),
-    "Enter this host as {host}. Kafka compares hosts as strings, so other forms of the address do not match.": "Kafka compares hosts as text. Write this one as {host}.",
+    "Enter this host as {host}. Kafka compares hosts as strings, so other forms of the address do not match.": (
+        "Kafka compares hosts as text. Write this one as {host}."
+    ),
     "The request has no editable field '{name}'. Did you mean {nearest}?": (
         "The request has no field '{name}' that can be edited. The nearest is {nearest}."
     ),

@@ -66,7 +66,7 @@ def test_a_metadata_request_per_record_is_a_metadata_storm(
 
 @pytest.mark.parametrize(
     ("logins_min", "kind", "words"),
-    [(1_000, "reconnect-storm", "aiokafka closed "), (10, "login-storm", "login attempts on listener LOGIN")],
+    [(1_000, "reconnect-storm", "aiokafka opened and closed "), (10, "login-storm", "login attempts on listener LOGIN")],
 )
 def test_a_client_for_each_task_gets_one_hint_about_reconnects_or_logins(
     lab: Lab, patients: Patients, monkeypatch: pytest.MonkeyPatch, logins_min: int, kind: str, words: str
@@ -207,7 +207,7 @@ def test_acks_all_with_min_insync_replicas_1(topic: str) -> None:
         write("trusting", lab.create_topic("shaky", 1, 2).name)
         (finding,) = lab.findings()
         assert (finding.kind, finding.application, finding.is_warning) == ("acks-all-one-replica", "", False)
-        assert "is 1 for risky, shaky," in finding.text and not lab.findings(client="hopeful")
+        assert "is 1 for risky, shaky." in finding.text and not lab.findings(client="hopeful")
         lab.alter_topic("shaky", {"min.insync.replicas": 2})
         patients.found(finding.kind, lambda candidate: candidate.topic == "risky")
         lab.stop(follower)

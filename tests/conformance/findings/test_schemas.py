@@ -63,7 +63,7 @@ def test_a_rejected_schema_and_a_plain_record_belong_to_the_same_application(lab
         registry.register_schema("shop/order", order(price="Money"))
     plain, incompatible, invalid = findings(lab, 3)
     assert "wrote a record to orders-0 at offset 1. Its value has no schema ID" in plain.text
-    assert "not BACKWARD compatible. Order.price: The type int in the new schema" in incompatible.text
+    assert "not BACKWARD compatible. Order.price: Data written as double in the old schema cannot be read as int" in incompatible.text
     assert "for shop/order. Invalid schema: The type Money is not defined" in invalid.text
     assert (incompatible.application, incompatible.topic) == (plain.application, "orders")
 

@@ -125,7 +125,12 @@ def test_a_captured_incremental_fetch_includes_its_session_partitions(lab: Lab, 
     session_id = lab.requests(api="Fetch")[0].decoded_response.session_id
     wire.ask((ApiKey.FETCH, 11, {"session_id": session_id, "session_epoch": 1, "topics": []}))
     row = lab.requests(topic=topic)[-1]
-    assert (row.decoded_request.topics, asked(row, SAY), answered(row, SAY), row.is_idle) == ((), f"{topic}-0 from 1", "no records", True)
+    assert (row.decoded_request.topics, asked(row, SAY), answered(row, SAY), row.is_idle) == (
+        (),
+        f"{topic}-0 from offset 1",
+        "no records",
+        True,
+    )
 
 
 def test_pipelined_requests_are_shown_with_their_queue_time(lab: Lab, wire: Wire, topic: str) -> None:

@@ -59,9 +59,9 @@ def test_a_dead_controller_holds_its_znode_until_the_session_expires(model: Clus
     assert model.controller_id == 2 and session_of(model, 1) == ("no session", Tone.ERROR)
     headline, steps = controller_steps(model, model.now_ms)
     assert headline.endswith("3.047 s") and [(step.title, step.took, step.detail) for step in steps] == [
-        ("Session expired", "+3,000 ms", "of broker 1"),
+        ("Session expired", "+3,000 ms", "for broker 1"),
         ("/controller deleted", "+0 ms", "brokers notified"),
-        ("New election", "+4 ms", "broker 2 won against 3"),
+        ("New election", "+4 ms", "broker 2 won the election against 3"),
         ("Metadata loaded", "+31 ms", "16 znodes"),
         ("Brokers updated", "+12 ms", "3 partitions"),
     ]
@@ -84,7 +84,7 @@ def test_a_deleted_controller_znode_needs_no_session_to_end(model: ClusterModel,
     assert [step.detail for step in controller_steps(model, model.now_ms)[1]][:3] == [
         "not needed",
         "brokers notified",
-        "broker 3 won against 1 and 2",
+        "broker 3 won the election against 1 and 2",
     ]
     assert why(model, Link.controller())[0].endswith("the controller's ZooKeeper session was still active.")
 

@@ -17,7 +17,7 @@ def test_pages_open_and_lead_back(qtbot: QtBot) -> None:
     assert folder is not None
     dialog = ManualDialog(None, folder)
     qtbot.addWidget(dialog)
-    assert "the whole cluster from a seed" in dialog.browser.toPlainText()
+    assert "runs a Kafka cluster on your machine" in dialog.browser.toPlainText()
     dialog.follow(QUrl("faults.md"))
     assert "lab.delay" not in dialog.browser.toPlainText() and "delay A B MS" in dialog.browser.toPlainText()
     dialog.follow(QUrl("python.md"))

@@ -158,7 +158,7 @@ def test_heal_is_enabled_only_for_faulty_links(
     _done(qtbot, window, window.registry["link.heal_all"].trigger)
     _done(qtbot, window, lambda: window.context.take_notice_action(NoticeAction("Heal all links", "heal", Link.cluster())))
     assert host.asked == [("heal", 2, 3), ("heal", 2, None), ("heal", None, None), ("heal", None, None)]
-    assert window.sidebar.model.index_of(Link.node(2)).data(RemarkRole) == "2 cuts"
+    assert window.sidebar.model.index_of(Link.node(2)).data(RemarkRole) == "2 links cut"
 
 
 def test_a_link_has_facts_of_its_own(window: MainWindow, cluster: samples.SampleCluster, model: ClusterModel) -> None:

@@ -47,7 +47,7 @@ def test_an_old_broker_is_asked_in_its_versions_and_creates_no_topic() -> None:
     with broker, client(broker.address) as wire:
         assert list_offsets(wire, {ORDERS: LATEST})[ORDERS].offset == 42
         assert (wire.version(1, ApiKey.LIST_OFFSETS), named) == (1, [None])
-        with pytest.raises(Unsupported, match="does not support DeleteGroups"):
+        with pytest.raises(Unsupported, match="no DeleteGroups version in common"):
             wire.send(1, ApiKey.DELETE_GROUPS, {})
         assert len(broker.connections) == 1
 

@@ -27,7 +27,7 @@ def test_wait_for_leader_says_why_it_timed_out():
     with Lab(brokers=1, controllers=1) as lab:
         lab.create_topic("orders", partitions=1)
         assert lab.wait_for_leader("orders") == 1
-        with pytest.raises(HostError, match="orders-7: the partition does not exist"):
+        with pytest.raises(HostError, match="orders-7 to have a leader: the partition does not exist"):
             lab.wait_for_leader("orders", 7, timeout=0)
         with pytest.raises(HostError, match="broker 1 is still the leader"):
             lab.wait_for_leader("orders", other_than=1, timeout=0)

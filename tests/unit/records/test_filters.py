@@ -163,7 +163,7 @@ def test_an_expression_that_would_backtrack_for_ever_ends():
         ("to_array(value|[@,@]|[@,@]) = 1", "too complex to evaluate"),
         ("open(value) = 1", "Unknown function"),
         ("offset > many", "with a number"),
-        ("timestamp > soon", "not a time"),
+        ("timestamp > soon", "not a valid time"),
         ("transaction = gone", "committed, aborted"),
         ("not " * 100 + "key = 1", "nested too deeply"),
         ("x" * 3000, "too long"),

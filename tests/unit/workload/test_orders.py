@@ -34,7 +34,7 @@ def order_of(line: str) -> Call:
         ("start-consumer c t copy_to=u", "enable.auto.commit: Disable auto-commit"),
         ("start-consumer c t copy_to=t enable.auto.commit=false", "its own output"),
         ("start-consumer c t copy_to=a/b", "copy_to: Enter up to 249"),
-        ("start-consumer c t max.poll.interval.ms=9000", "below max.poll.interval.ms"),
+        ("start-consumer c t max.poll.interval.ms=9000", "less than max.poll.interval.ms"),
         ("change-program c grop.id=g", "Did you mean group.id?"),
         ("write t {{sek}}", "Unknown generator sek"),
         ("write t count=0", "at least 1"),

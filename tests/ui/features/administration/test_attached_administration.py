@@ -42,7 +42,7 @@ def test_previews_work_and_changes_need_permission(qtbot: QtBot, tmp_path: Path,
         yield lambda: "20 records will be read again" in page.status.whole_text()
         assert page.button.isEnabled() != is_read_only
         page.button.click()
-        yield lambda: is_read_only or "was reset" in page.status.whole_text()
+        yield lambda: is_read_only or "were reset" in page.status.whole_text()
 
     with Lab(1, 1, config=CONFIG) as lab:
         hourly_topic(lab, "orders")

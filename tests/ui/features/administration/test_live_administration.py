@@ -294,7 +294,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
         (tmp_path / "offsets.csv").write_text("orders,1,9")  # Ignored, because offset 7 was already previewed.
         live.trigger("groups.remove_members")
         dialog(live, RemoveMembersDialog).submit()
-        live.wait(lambda: "was reset" in tab.status.whole_text() and cells(tab.table, 0, 1) == [("orders-1", "7")])
+        live.wait(lambda: "were reset" in tab.status.whole_text() and cells(tab.table, 0, 1) == [("orders-1", "7")])
         live.trigger("groups.delete")
         dialog(live, ConfirmDialog).submit()
         live.wait(lambda: "mailer" not in live.context.cluster.groups)

@@ -46,7 +46,7 @@ def test_versions_follow_the_registry_and_any_two_can_be_compared(live):
     panel, (backward, forward) = tab.panel, tab.panel.view.verdicts.values()
     assert changes(panel.view) == ['- "type": "int"', '+ "type": "long"']
     assert backward.summary.text().startswith("✓") and "allows this" in forward.summary.text()
-    assert forward.problems.toPlainText().startswith("Order.amount: The type int")
+    assert forward.problems.toPlainText().startswith("Order.amount: Data written as long")
 
     calls.register("prices", record(amount="double"))
     live.wait(lambda: panel.version.currentText() == "3 (latest)")

@@ -61,7 +61,8 @@ def test_times_count_down_by_the_brokers_clock(model: ClusterModel) -> None:
     young = CleanerFacts(limit=CleanerLimit.MIN_LAG, limit_ends_ms=int(model.now_ms) + 120_001)
     assert "for another 2 min (min.compaction.lag.ms)" in words(model, young)
     assert words(model, CleanerFacts(), rolls_after_ms=6 * DAY_MS, delete_horizon_ms=DAY_MS) == (
-        "The active segment is never cleaned. It will roll when it reaches 1.00 GB, or on the first write after it reaches its maximum age in 6 d. "
+        "The active segment is never cleaned. It will roll when it reaches 1.00 GB, "
+        "or on the first write after it reaches its maximum age in 6 d. "
         "Tombstones and markers are kept for another 1 d (delete.retention.ms)."
     )
     assert words(model, CleanerFacts(), rolls_after_ms=2**62).endswith("it rolls at 1.00 GB (segment.bytes).")

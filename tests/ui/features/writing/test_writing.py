@@ -152,7 +152,7 @@ def test_errors_and_rejections_lose_nothing_that_was_typed(live):
     assert opened(live, "records.write", WriteDialog) is dialog
     QTest.keyClicks(form.value.text, "}")
     form.timestamp.setText("soon")
-    assert "not a time" in submit(live, dialog)
+    assert "not a valid time" in submit(live, dialog)
     form.timestamp.setText("2020-01-01 00:00 UTC")
     assert "without key" in submit(live, dialog)
     QTest.keyClicks(form.key.text, "k")

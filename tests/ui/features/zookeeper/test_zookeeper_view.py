@@ -126,7 +126,7 @@ def test_the_steps_of_a_failover_are_whole_beside_a_lesson(window: MainWindow, c
     image = QImage(740, 80, QImage.Format.Format_RGB32)
     with painted_texts() as texts, Painter(image) as painter:
         draw_steps(painter, QRectF(image.rect()), *controller_steps(model, model.now_ms), LIGHT)
-    assert {"Session expired", "of broker 1", "Brokers updated"} <= texts and not [text for text in texts if "…" in text]
+    assert {"Session expired", "for broker 1", "Brokers updated"} <= texts and not [text for text in texts if "…" in text]
 
 
 def test_a_controller_in_a_crowded_row_leaves_its_neighbours_role_alone(window: MainWindow) -> None:

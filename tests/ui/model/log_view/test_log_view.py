@@ -280,7 +280,7 @@ def test_the_lanes_name_replicas_that_are_offline_or_eligible() -> None:
     lanes = [make() for make in scene_of(model).lanes]
     assert any("offline" in lane.detail and lane.figures == "eligible to lead" for lane in lanes)
     lane = topic_scene(model, model.topics["orders"]).lanes[0]()
-    assert "eligible to lead" in lane.figures and any("offline at" in mark.words for mark in lane.marks)
+    assert "eligible leaders: " in lane.figures and any("offline at" in mark.words for mark in lane.marks)
 
 
 @pytest.mark.parametrize(

@@ -47,7 +47,7 @@ def test_each_byte_belongs_to_one_field_and_is_the_byte_in_the_file(house: House
     assert sorted(at for leaf in leaves(batch.fields) for at in range(leaf.start, leaf.end)) == list(range(len(everything)))
     fields = {name: everything[field.start : field.end] for name, field in parts(batch.chosen).items()}
     assert (fields["key_length"], fields["key"], fields["value_length"]) == (b"\x04", b"k9", b"\x8c\x01")
-    assert parts(batch.chosen)["value_length"].note == "varint, zigzag 140"
+    assert parts(batch.chosen)["value_length"].note == "varint, zigzag-encoded as 140"
     assert parts(batch.fields[1])["crc"].note.startswith("valid")
     assert place is not None and place.index_entry is not None
     for run, suffix in zip(batch.runs, (".log", ".index"), strict=False):

@@ -100,7 +100,7 @@ def test_a_loss_chain_runs_from_the_network_cut_to_the_truncation(story: Story) 
         "node 1 acknowledged 5 records from shop with acks=1",
         "node 1 fenced",
         ELECTED,
-        "node 2 became the leader but was missing the records from offset 8",
+        "node 2 became the leader but was missing the records from offset 8 onward",
     ]
     assert story.why(LOSS) == [*before, "(node 1 has not yet reported that it truncated these records.)"]
     assert story.why(LOSS._replace(step=LOSS.step._replace(at_ms=9.9e3)))[:2] == before[:2]
@@ -122,7 +122,7 @@ def test_a_loss_by_a_power_failure(story: Story) -> None:
         "node 1 killed",
         "node 1 started",
         "node 1 recovered the log for orders-0",
-        "node 1 became the leader but was missing the records from offset 8",
+        "node 1 became the leader but was missing the records from offset 8 onward",
     ]
 
 

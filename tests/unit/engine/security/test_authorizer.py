@@ -96,7 +96,7 @@ def test_hosts_are_written_as_in_java() -> None:
         (EVERYTHING._replace(principal="alice"), "User:alice"),
         (EVERYTHING._replace(principal="user:alice"), "User:alice"),
         (EVERYTHING._replace(resource_name="orders-*"), "prefix"),
-        (EVERYTHING._replace(resource_name="x" * 40_000), "at most"),
+        (EVERYTHING._replace(resource_name="x" * 40_000), "must not exceed"),
         (EVERYTHING._replace(host="localhost"), "IP address"),
         (EVERYTHING._replace(host="::1"), "0:0:0:0:0:0:0:1"),
     ],

@@ -128,7 +128,7 @@ def test_the_lines_that_a_spreadsheet_has_changed_are_named(checked):
 
 def test_the_text_among_numbers_is_named_even_if_it_comes_first(checked):
     ((_, text),) = checked("a.csv", "id,n\n1,about 5\n2,6\n").doubts
-    assert "“about 5” in line 2" in text
+    assert "“about 5” on line 2" in text
 
 
 def test_the_description_has_delimiter_header_and_layout(checked):

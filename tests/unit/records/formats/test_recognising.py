@@ -165,7 +165,7 @@ def test_a_single_object_of_another_schema_is_pointed_out(tmp_path):
 
 
 def test_without_a_schema_a_frame_is_named_and_json_or_protobuf_behind_it_is_shown():
-    assert f"AWS Glue data with schema {VERSION}" in AUTOMATIC.decode(GLUE + b"\x0e").problem
+    assert f"AWS Glue data written with schema {VERSION}" in AUTOMATIC.decode(GLUE + b"\x0e").problem
     assert "Apicurio data written with schema 300" in AUTOMATIC.decode(APICURIO + b"\x0e").problem
     assert AUTOMATIC.decode(GLUE_ZLIB + zlib.compress(b'{"seat": 7}')).data == {"seat": 7}
     for prefix in (GLUE + b"\0", APICURIO + b"\x03\x0a\x01M", b"\0\0\0\0\1\0"):
@@ -175,4 +175,4 @@ def test_without_a_schema_a_frame_is_named_and_json_or_protobuf_behind_it_is_sho
 def test_glues_decompression_is_bounded(tmp_path):
     chosen = file_format(tmp_path, FormatKind.AVRO, TICKET)
     assert "exceeds 16 MB" in decode_or_guess(chosen, GLUE_ZLIB + zlib.compress(bytes(UNPACKED_BYTES_MAX + 1))).problem
-    assert "damaged" in decode_or_guess(chosen, GLUE_ZLIB + zlib.compress(b"\x0e")[:-2]).problem
+    assert "corrupt" in decode_or_guess(chosen, GLUE_ZLIB + zlib.compress(b"\x0e")[:-2]).problem

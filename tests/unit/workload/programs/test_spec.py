@@ -27,12 +27,12 @@ def test_librdkafka_takes_every_choice_and_bound_that_the_checks_allow(kind: Kin
         ("producer", "acks", "1", "Idempotence requires acks=all"),
         ("producer", "retries", "0", "Idempotence requires"),
         ("producer", "max.in.flight", "6", "Idempotence requires"),
-        ("producer", "linger.ms", "200000", "below delivery.timeout.ms"),
+        ("producer", "linger.ms", "200000", "less than delivery.timeout.ms"),
         ("producer", "linger.ms", "1,5", "whole number"),
         ("producer", "rate", "", "from 1 to 50,000"),
         ("producer", "partitioner", "mine", "Choose one of"),
         ("consumer", "group.id", " ", "Enter a name"),
-        ("consumer", "heartbeat.interval.ms", "10000", "below session.timeout.ms"),
+        ("consumer", "heartbeat.interval.ms", "10000", "less than session.timeout.ms"),
     ],
 )
 def test_validation_errors_name_their_field(kind: Kind, name: str, typed: str, said: str) -> None:
