@@ -191,7 +191,7 @@ def test_the_tour_shows_a_failover_and_restarts_the_broker(
     qtbot.waitUntil(lambda: tour.title.text() == "The broker is down", timeout=60_000)
     cluster.run(model, 15_000)
     window.refresh()
-    assert tour.title.text() == "New leaders were elected" and "fenced broker 2" in tour.text.text()
+    assert tour.title.text() == "New leaders were elected" and "from broker 2 and fenced it" in tour.text.text()
     tour.next.click()
     assert "hexagons are the controllers" in tour.text.text() and map_of(window).isVisible() and map_of(window).ringed_row == "controllers"
     cluster.run(model, reading_ms, 1_000)

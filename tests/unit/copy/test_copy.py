@@ -145,7 +145,7 @@ def test_a_copy_that_dies_around_a_batch_continues_exactly(pair, monkeypatch, mo
 
     monkeypatch.setattr(transfer.PartitionTransfer, "_produce", dying)
     report = pair.copy(topic)
-    assert report.is_interrupted and 0 < report.arrived[topic] < 100 and "not acknowledged" in report.notes[0]
+    assert report.is_interrupted and 0 < report.arrived[topic] < 100 and "did not acknowledge" in report.notes[0]
     gone = len(pair.numbers(topic)) if "deleted" in moment else 0
     delete_records(pair.there, {TopicPartition(topic, 0): gone})
     pair.add(topic, [-1], client=pair.there)
