@@ -17,7 +17,7 @@ from kafkalab.engine.common.texts import translatable
 Amount = int | Decimal
 
 _LENGTH_MAX: Final = 4300
-"""The maximum number of digits that Python converts from a string to an integer."""
+"""Python's limit on the number of digits when converting a string to an integer."""
 _SIZE_MAX: Final = 10**30
 """The upper limit for sizes. The limit prevents input such as 1e999999999 from being expanded into a huge integer."""
 NUMBER: Final = re.compile(r"[-+]?(?:[0-9]++\.?[0-9]*+|\.[0-9]+)(?:[eE][-+]?[0-9]{1,9})?")
@@ -123,8 +123,8 @@ def parse_size(text: str) -> int:
     if is_integer(text):
         return parse_integer(text)
     size = read_size(text)
-    # A decimal number without a unit, such as "1.5" or "1.000", is ambiguous. If it were read as one byte and used for retention.bytes,
-    # records would be deleted.
+    # A decimal number without a unit, such as "1.5" or "1.000", is ambiguous. Interpreting it as one byte would be dangerous, because
+    # retention.bytes=1 causes records to be deleted.
     is_ambiguous = isinstance(read_number(normalized(text)), Decimal)
     if size is None or is_ambiguous or not 0 <= size < _SIZE_MAX:
         raise ValueError(

@@ -263,7 +263,7 @@ def entry_for(error: Errors) -> ErrorEntry:
 
 
 def reason_of(given: GivenError) -> str:
-    """Return the error's cause with the placeholders filled in. Falls back to the broker's error message, which may be empty."""
+    """Return the explanation of an error, with its placeholders filled in. Falls back to the broker's error message, which may be empty."""
     numbers = {name: _format_number(value) for name, value in given.numbers}
     for reason in _entry_of(given).reasons:
         with suppress(KeyError):
@@ -287,7 +287,7 @@ def advice_of(given: GivenError, default: str = "") -> str:
 
 
 def setting_of(given: GivenError) -> str:
-    """Return the client config that causes an error, as named in the Java client, or an empty string."""
+    """Return the Java name of the client config that causes an error, or an empty string if there is none."""
     return _entry_of(given).setting
 
 

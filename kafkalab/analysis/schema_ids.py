@@ -33,5 +33,5 @@ def schema_id_in(record: Record, part: Part) -> SchemaId | None:
 
 
 def subject_of(topic: str, part: Part) -> str:
-    """Return the subject that serializers use by default."""
+    """Return the schema registry subject name that serializers use by default."""
     return f"{topic}-{part}"

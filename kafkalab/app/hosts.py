@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class DeferredReader:
-    """A telemetry reader that can be used before the hub exists. It returns no data until a hub is attached."""
+    """A telemetry reader that can be used before the telemetry hub exists. It returns no data until it is connected to the hub."""
 
     def __init__(self) -> None:
         self._reader: HubSubscription | None = None
@@ -57,7 +57,7 @@ class DeferredReader:
 
 
 class RestartableHost(ClusterProxy):
-    """A proxy that creates the real cluster host when the cluster is started.
+    """A proxy for the object that runs the cluster. That object is not created until the cluster is started.
 
     If the cluster process has died, the cluster can be started again, optionally with different options. It can also be started again if
     startup failed before any node ran, for example because a port or directory was in use.
@@ -72,8 +72,8 @@ class RestartableHost(ClusterProxy):
     ) -> None:
         self.options = options
         self.may_identify_processes = True
-        """Whether the user allows KafkaLab to identify client processes. This is a per-user preference, so it is kept out of the cluster
-        options, which are saved with the cluster.
+        """Whether the user allows KafkaLab to identify client processes. This is a per-user preference, so it is not saved with the cluster
+        options.
         """
         self._is_temporary = is_temporary
         self.failure: HostError | None = None
@@ -94,7 +94,7 @@ class RestartableHost(ClusterProxy):
         return (host is None or not host.is_alive) and not self._closing.is_set()
 
     def start(self) -> None:
-        """Create the host and start all nodes."""
+        """Create the cluster host and start all nodes."""
         with self._starting:
             if self._closing.is_set():
                 raise HostError(translatable("The window is closing."))
@@ -114,8 +114,8 @@ class RestartableHost(ClusterProxy):
             except HostError as error:
                 self.failure = error
                 if not isinstance(error, ClusterStartError):
-                    # No node is running, so discard the host. After a ClusterStartError, by contrast, the host is kept so that the UI can
-                    # show the nodes that did start.
+                    # No node is running, so close and discard ``host``. After a ClusterStartError, it is kept so that the UI can show the
+                    # nodes that did start.
                     self._host = None
                     host.close()
                 raise
@@ -125,7 +125,7 @@ class RestartableHost(ClusterProxy):
         self.running().wait_until_ready(timeout)
 
     def forward(self, method: str, /, *args: Any, **named: Any) -> Any:
-        """Run a command or query on the current host."""
+        """Run a command or query on the cluster that is currently open."""
         return self.running().forward(method, *args, **named)
 
     @property
@@ -167,9 +167,9 @@ class RestartableHost(ClusterProxy):
             host.kill_all()
 
     def running(self) -> RemoteClusterHost:
-        """Return the current host.
+        """Return the :class:`RemoteClusterHost` for the running cluster.
 
-        :raises HostError: if no host is running.
+        :raises HostError: if the cluster is not running.
         """
         host = self._host
         if host is None:
@@ -178,7 +178,7 @@ class RestartableHost(ClusterProxy):
 
 
 class AttachedHost(ForwardedCommands):
-    """The host for an external cluster. The Kafka protocol modules are loaded in the background when the host starts."""
+    """Manages the connection to an external cluster. On startup, it loads the Kafka protocol modules in the background."""
 
     reach: tuple[ListenerReach, ...] = ()
     """Always empty, because a client cannot determine which machines can reach the listeners."""
@@ -219,7 +219,7 @@ class AttachedHost(ForwardedCommands):
                 self._cluster = AttachedCluster(self._address, hub, is_read_only=self._is_read_only, security=self._security)
 
     def wait_until_ready(self, timeout: float) -> None:
-        """Return immediately, because test records are never written to an external cluster."""
+        """Return immediately. KafkaLab never writes test records to an external cluster to check that it is ready."""
 
     def execute(self, call: Call) -> object:
         """Run a command through a Kafka client."""

@@ -1,4 +1,4 @@
-"""The app session for a lab running in another process, such as ``kafkalab serve`` or a test."""
+"""The app session for a KafkaLab cluster that runs in another process, such as ``kafkalab serve`` or a test."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ from kafkalab.ui.model.cluster import ClusterModel
 
 
 class LabSession(Session):
-    """A UI session for a lab that is already running. It supports every feature except demo traffic. The lab keeps running when the app
-    exits, and is not added to the saved clusters.
+    """A UI session for a KafkaLab cluster that is already running. It supports every feature except demo traffic. The cluster keeps running
+    when the app exits, and is not added to the saved clusters.
     """
 
     # Declare the signal's argument as object rather than str. Otherwise, Qt would convert the translatable message to a plain string, which
@@ -39,8 +39,8 @@ class LabSession(Session):
         self.gateway.finished.connect(self._command_finished)
 
     def programs_in_use(self) -> list[str]:
-        """The names of the running built-in clients. Other clients of the lab are not listed, because closing the session does not affect
-        them.
+        """The names of the running built-in clients. The cluster's other clients are not listed, because closing the session does not
+        affect them.
         """
         return sorted(program.spec.name for program in self.window.context.services.programs.all if program.is_alive)
 
@@ -61,7 +61,7 @@ class LabSession(Session):
 
     def _end_all(self) -> None:
         self.host.close()
-        # The window can close without waiting for a slow command, because the command continues to run in the lab's process.
+        # The window can close without waiting for a slow command, because the command continues to run in the cluster's process.
         commands = threading.Thread(target=self.gateway.close, name="kafkalab-gateway-close", daemon=True)
         commands.start()
         commands.join(GOODBYE_TIMEOUT_S)

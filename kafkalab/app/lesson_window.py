@@ -93,7 +93,8 @@ class LessonWindow(QObject):
         return ending
 
     def _remove_cluster(self) -> None:
-        # The cluster's files are discarded, so skip the controlled shutdown, which is slow while nodes are isolated.
+        # Skip the controlled shutdown, which is slow while nodes are isolated. It is not needed, because the cluster's files are about to
+        # be deleted.
         folder: Path | None = None
         with suppress(HostError):
             folder = self.host.data_dir

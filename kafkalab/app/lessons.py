@@ -34,7 +34,7 @@ _LATER: Final = Qt.ConnectionType.QueuedConnection
 
 
 class LessonHost(QObject):
-    """Runs lessons for one main window, one lesson at a time."""
+    """Runs lessons for a main window. Only one lesson runs at a time."""
 
     opened = Signal(object)  # LessonWindow
 
@@ -74,7 +74,7 @@ class LessonHost(QObject):
         if unchecked:
             from kafkalab.ui.features.java.jars_dialog import with_java
 
-            # Defer the call, because it may delete the window that was clicked; see _LATER.
+            # Defer the call, because it may delete the window that is still handling the user's click. See _LATER.
             go_on = partial(QTimer.singleShot, 0, self, partial(self._open, entry, lesson, unchecked[1:]))
             with_java(self._shown.context, unchecked[0], go_on)
             return False

@@ -53,7 +53,7 @@ def _find_kafka_node(folder: Path) -> ClusterPlan | None:
 
 
 class DesktopApp(Session):
-    """Starts the cluster and the demo traffic, and offers a retry if the start fails."""
+    """Starts the cluster and the demo workload. If startup fails, it lets the user retry."""
 
     # Use object rather than str, because Qt would convert the reason to a plain string that cannot be translated.
     _cluster_ended = Signal(object)
@@ -86,7 +86,7 @@ class DesktopApp(Session):
         self._listen_for_second_instance()
 
     def _listen_for_second_instance(self) -> None:
-        """Allow a second app instance to find this window if that instance is started with the same data directory."""
+        """Listen on a local socket, so that a second instance started with the same data directory can find this window."""
         # Delay this import until the window is visible, because Qt's network library is slow to load.
         try:
             from kafkalab.ui.bridge.one_window import WindowSocket
@@ -129,7 +129,7 @@ class DesktopApp(Session):
             self._opened()
             self._restore_traffic()
             return
-        # Offer a recovery action next to the error.
+        # Show a button next to the error message that lets the user recover from the error.
         error = self.host.failure
         if isinstance(error, ZooKeeperPortInUse):
             self.host.options = replace(self.host.options, zookeeper_port=error.proposed_zookeeper_port)
@@ -154,8 +154,8 @@ class DesktopApp(Session):
             )
 
     def _end_all(self) -> None:
-        # Close the demo clients first, so that they can leave their group while the brokers are up. The wait here may end before a slow
-        # command, such as a controlled shutdown, has finished. In that case, the command fails when the cluster host closes.
+        # Close the demo clients first, so that they can leave their group while the brokers are still up. The join() below may time out
+        # during a slow command, such as a controlled shutdown. That command then fails when the cluster is closed.
         commands = threading.Thread(target=self.gateway.close, name="kafkalab-gateway-close", daemon=True)
         commands.start()
         commands.join(GOODBYE_TIMEOUT_S)

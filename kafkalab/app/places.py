@@ -37,5 +37,5 @@ def settings_path() -> Path:
 
 
 def library_beside(settings_file: Path) -> Library:
-    """The library of saved clusters stored next to a settings file."""
+    """Return the collection of saved clusters that is stored next to the given settings file."""
     return Library(settings_file.parent / "saved-clusters", default_data_dir())

@@ -98,7 +98,8 @@ class _Application:
         """Bring a cluster's window to the front, or open an additional window for the cluster."""
         for session in self._sessions:
             current = session.switcher.current
-            # For a lab, compare the whole entry rather than just its key. A restarted lab keeps its key, but has a different start time.
+            # For a running Lab instance, compare the whole entry rather than just its key. After a restart, the key is the same but the
+            # start time differs.
             if current == entry or (current.key == entry.key and not is_lab(entry)):
                 session.window.come_to_front()
                 return
@@ -114,8 +115,8 @@ class _Application:
             own = DesktopApp(self.app, Switcher(self.library, entry), self.settings, process)
             SavedRules(own)
             return own
-        # Attaching to a running lab normally gives the app full control of it. Connect as an ordinary client instead if the user requested
-        # read-only access or a specific login.
+        # The app normally gets full control when it attaches to a running KafkaLab cluster. Connect as an ordinary client instead if the
+        # user requested read-only access or a specific login.
         try:
             lab = None if entry.is_read_only or entry.properties_file else lab_at(entry.address) or published_lab_at(entry.address)
             problem = "" if lab is None else why_incompatible(lab)

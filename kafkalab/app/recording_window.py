@@ -31,8 +31,8 @@ HIDDEN_MAX_MS: Final = 2_000
 
 
 class _RecordedHost(ForwardedCommands):
-    """A backend that reads captured requests from a recording. It deliberately has no bootstrap address, so that a recording file cannot
-    make the app connect to a host.
+    """A backend that reads captured requests from a recording. It deliberately has no bootstrap address, so that opening a recording cannot
+    make the app connect to a server.
     """
 
     def __init__(self, recording: Recording) -> None:

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 class Application(QApplication):
     """Handles file-open events. On macOS, a double-clicked file arrives as an event rather than a command-line argument."""
 
-    file_requested = Signal(object)  # Path
+    file_requested = Signal(object)  # emits the file's Path
 
     def event(self, event: QEvent) -> bool:
         if isinstance(event, QFileOpenEvent) and event.file():
@@ -31,7 +31,7 @@ class Application(QApplication):
 
 
 class Recordings(QObject):
-    """Manages the open recording windows, which run alongside the cluster's window."""
+    """Manages the windows that play back recordings. These windows open alongside the main cluster window."""
 
     all_closed = Signal()
 

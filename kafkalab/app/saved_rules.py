@@ -13,8 +13,8 @@ from kafkalab.ui.bridge.command_gateway import CommandResult
 
 
 class SavedRules(QObject):
-    """Stores a cluster's fault rules with the user's other saved items, as a list of ``add_rule`` arguments. This object has the same
-    lifetime as the session.
+    """Saves a cluster's fault rules as a list of ``add_rule`` arguments, alongside the user's other saved items. This object lives as long
+    as its :class:`DesktopApp`.
     """
 
     def __init__(self, session: DesktopApp) -> None:
@@ -44,8 +44,8 @@ class SavedRules(QObject):
 
     def _save(self) -> None:
         if self._session.host.may_start:
-            # Stop saving the rules, because the cluster process has died. The rules have disappeared from the model, but this must not be
-            # treated as a deletion by the user.
+            # Stop saving the fault rules, because the cluster process has died. The rules are no longer in the model, but the user did not
+            # delete them, so the saved copies must be kept.
             self._stop_saving()
         rules = [state.rule for state in self._session.cluster.rules]
         if self._is_saving and rules != self._rules:

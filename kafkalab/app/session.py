@@ -1,4 +1,4 @@
-"""A session shows one cluster in one window. It wires the window and the UI model to the cluster, and shuts them down gracefully.
+"""A session shows one cluster in one window. It connects the window and the UI model to the cluster, and handles graceful shutdown.
 
 When the user closes the window or switches clusters, the session shows the shutdown progress. The user can kill the nodes instead of
 waiting.
@@ -93,8 +93,8 @@ class Session(QObject):
 
     def discard(self) -> None:
         """Close and free the window after switching to another cluster."""
-        # Block the gateway's signals. A command may finish after its cluster was closed, when there is no longer a window to show the
-        # result.
+        # Block the ``CommandGateway`` signals. A command may finish after its cluster has closed, when there is no longer a window to show
+        # the result.
         self.gateway.blockSignals(True)
         self.window.finish_closing()
         # Delete these objects explicitly. Qt signal connections keep them alive through references that the garbage collector cannot see.
@@ -106,7 +106,7 @@ class Session(QObject):
         raise NotImplementedError
 
     def _end_all(self) -> None:
-        """Close the cluster and its command gateway. May be called from any thread."""
+        """Close the cluster and its :class:`CommandGateway`. May be called from any thread."""
         raise NotImplementedError
 
     def _kill_all(self) -> None:

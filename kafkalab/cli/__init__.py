@@ -106,7 +106,7 @@ def app(
         raise typer.Exit(EXIT_FAILED)
     from kafkalab.lab.remote.remote_host import start_host_process
 
-    # Start the host process now, so that it loads the engine while this process loads the UI.
+    # Start the process that hosts the cluster now, so that it can load the engine while this process loads the UI.
     process = start_host_process() if attach is None else None
     try:
         with long_lived_imports():
@@ -178,7 +178,7 @@ def dump_log(context: typer.Context) -> None:
     from kafkalab.tools.dump_log import OWN_PROGRAM, is_usage_error
 
     status = launch.run("dump-log", context.args, OWN_PROGRAM)
-    # Unlike kafka-dump-log.sh, this command reserves status 1 for damaged files.
+    # Use a separate exit status for usage errors. Unlike kafka-dump-log.sh, this command reserves status 1 for damaged files.
     raise typer.Exit(EXIT_USAGE if status and is_usage_error(context.args) else status)
 
 

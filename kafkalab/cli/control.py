@@ -1,4 +1,4 @@
-"""``kafkalab ps`` and ``kafkalab ctl``: list and control the user's running labs."""
+"""``kafkalab ps`` and ``kafkalab ctl``: list and control the user's running clusters."""
 
 from __future__ import annotations
 

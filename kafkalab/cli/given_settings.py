@@ -23,7 +23,7 @@ _log = logging.getLogger(__name__)
 def with_settings(
     options: ClusterOptions, pairs: Sequence[str], config_file: Path | None, env_files: Sequence[Path], topic_texts: Sequence[str]
 ) -> ClusterOptions:
-    """Add the configs and topics to the options. The cluster id defaults to the value in the env files.
+    """Add the configs and topics to the options. If no cluster id is given, use the one from the env files.
 
     :raises ConfigError: when a file cannot be read, or a config in it is not allowed.
     :raises HostError: when a host is not allowed.
@@ -58,7 +58,7 @@ def with_settings(
 def _warn_unused_log_dirs(config_file: Path) -> None:
     """Warn if the config file points to log directories that are already formatted. The new cluster will not use the data in them.
 
-    This command always creates its own cluster, even if Kafka is already running.
+    This command always creates its own cluster, even if a running Kafka installation uses those directories.
     """
     # Read only regular files. A pipe has already been read once and cannot be read again.
     found = {key: value for key, value, _ in read_properties(config_file)} if config_file.is_file() else {}

@@ -1,4 +1,4 @@
-"""Finds the schema registry of a running lab, so that commands can decode the lab's records without the user having to specify the
+"""Finds the schema registry of a running KafkaLab cluster, so that commands can decode records without the user having to specify the
 registry.
 """
 
@@ -16,8 +16,8 @@ TIMEOUT_S: Final = 10.0
 
 
 def registry_of(bootstrap: str) -> RegistryAddress | None:
-    """Find the lab that has a broker at ``bootstrap``, and return its schema registry address. Return None if there is no such lab or its
-    registry is disabled.
+    """Return the schema registry address of the KafkaLab cluster that has a broker at ``bootstrap``. Return None if there is no such
+    cluster or its registry is disabled.
     """
     config = _from_control_api(bootstrap) or _from_environment(bootstrap)
     if not config.get("url"):

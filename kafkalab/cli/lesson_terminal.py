@@ -47,7 +47,7 @@ class LessonPrinter:
                 self._say(one_line(line))
 
     def code(self, code: str) -> None:
-        """Print lines for the user to copy."""
+        """Print a code snippet for the user to copy."""
         for line in code.splitlines():
             self._say(f"    {one_line(line.expandtabs(4))}")
         if ORDER_COMMENT in code:

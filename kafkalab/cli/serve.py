@@ -187,7 +187,7 @@ def _process_age_s() -> float:
 
 
 def _print(line: str) -> None:
-    with suppress(OSError):  # Keep the cluster running even if the reader has closed the pipe.
+    with suppress(OSError):  # Keep the cluster running even if the process that reads the output has closed the pipe.
         sys.stdout.write(line + "\n")
         sys.stdout.flush()
 

@@ -185,7 +185,7 @@ def simulate(options: SimulateOptions, say: Say) -> int:
             if options.trace is not None:
                 write_timeline(options.trace, outcomes, options.settings)
         if options.record is not None and options.seeds > 1 and not outcomes.is_right and totals.wrong == 1:
-            # Rerun this seed with recording enabled. Runs are deterministic, so there is no need to record every run up front.
+            # Rerun this seed with recording enabled. Simulations are deterministic, so there is no need to record each one up front.
             _run_one((outcomes.seed, options.settings), options.record)
         now_s = time.monotonic()
         if now_s - told_s >= PROGRESS_S:
@@ -245,7 +245,7 @@ def _check_zookeeper(servers: int, migration: str | None, kinds: tuple[str, ...]
 
 
 def _check_writable(path: Path) -> None:
-    """Check that the timeline file can be written before starting the lengthy runs.
+    """Check that the timeline file is writable before starting the simulations, which take a long time.
 
     :raises OSError: if the file cannot be written.
     """
@@ -303,7 +303,7 @@ def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
 
 
 def _init_worker() -> None:
-    # Imported modules are never freed, so the garbage collector does not need to scan them after each run.
+    # Imported modules are never freed, so the garbage collector does not need to scan them after each simulation.
     collect_rarely()
     logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
     threading.Thread(target=_exit_with_parent, name="kafkalab-parent", daemon=True).start()
@@ -320,7 +320,8 @@ def _run_one(task: tuple[int, RunSettings], record: Path | None = None) -> RunOu
     seed, settings = task
     outcomes = run_seed(seed, settings, record=record)
     if outcomes.is_right:
-        # Keep only the last event of a successful run. The other events are not used, and passing them to the parent process takes time.
+        # If the simulation passed, keep only its last event. The other events are not used, and sending them to the parent process takes
+        # time.
         outcomes.events = outcomes.events[-1:]
     if outcomes.failure is not None:
         outcomes.failure.__cause__ = None

@@ -20,7 +20,7 @@ handle requests faster than they can be printed.
 
 @contextmanager
 def tracing(host: ClusterHost, write: Callable[[str], None]) -> Iterator[None]:
-    """A context manager that prints the host's captured requests. The printing runs in a background thread."""
+    """A context manager that prints the cluster's captured requests from a background thread."""
     history = RequestHistory(keeps_rows=False)
     is_over = threading.Event()
 

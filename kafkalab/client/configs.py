@@ -89,7 +89,7 @@ def broker_value(client: KafkaClient, broker: int, name: str) -> str:
 
 
 def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[str]) -> dict[str, dict[str, str]]:
-    """Fetch the named configs of several topics. Missing and unauthorized topics are omitted."""
+    """Fetch the named configs for several topics. Topics are omitted if they do not exist or if access is denied."""
     body: DescribeConfigsRequest.Body = {"resources": [_resource(TOPIC_RESOURCE, topic, names) for topic in topics]}
     results = client.retry(lambda: client.send(None, ApiKey.DESCRIBE_CONFIGS, body)).results
     return {

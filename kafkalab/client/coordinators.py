@@ -17,7 +17,9 @@ Results = Callable[[DecodedT], Iterable[HasErrorCode]]
 
 
 def itself(response: Any) -> list[HasErrorCode]:
-    """Return the whole response as the only item to check for an error code. Use this for APIs that have only a top-level error code."""
+    """Wrap the response in a list, so that only its top-level error code is checked. Use this for APIs that have no per-item error
+    codes.
+    """
     return [response]
 
 

@@ -44,7 +44,7 @@ class TlsFailed(AuthenticationFailed):
 
 
 class Unsupported(ClientError):
-    """The client and the broker have no version of an API in common."""
+    """The client and the broker do not support any common version of an API."""
 
 
 class VoterError(ClientError):

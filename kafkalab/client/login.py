@@ -60,7 +60,7 @@ class CodeLines(NamedTuple):
     """The code that an application needs to authenticate."""
 
     settings: tuple[str, ...] = ()
-    """Client arguments, each with a trailing comma."""
+    """Lines of source code that pass settings to the client. Each line ends with a comma."""
     setup: tuple[str, ...] = ()
     """Statements to run before creating the client."""
     imports: tuple[str, ...] = ()

@@ -85,8 +85,8 @@ def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask
                 record(by_partition(ask(leader, led)))
             except ConnectionFailed as e:
                 failures.update(dict.fromkeys(led, e))
-        # Give unknown partition errors the lowest priority. The client soon stops retrying after such an error, so raising it would also
-        # end the retries for the other partitions.
+        # Raise an unknown partition error only if there is no other error. The client retries that error only briefly, so raising it would
+        # also end the retries for the other partitions.
         for failure in sorted(filter(may_pass, failures.values()), key=_is_unknown):
             raise failure
 

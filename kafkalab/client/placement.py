@@ -10,7 +10,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 
 Plan = Mapping[TopicPartition, Sequence[int]]
-"""The replica broker ids for each partition, with the preferred leader first."""
+"""The ids of the brokers that host each partition's replicas, with the preferred leader first."""
 
 
 def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: int | None = None) -> dict[TopicPartition, tuple[int, ...]]:
@@ -52,13 +52,15 @@ class Spread:
         self._load = Counter(broker for replicas in partitions for broker in replicas)
 
     def replace(self, replicas: list[int], broker: int) -> None:
-        """Replace a broker in a replica list with the best usable broker."""
+        """Replace a broker in a replica list with the best candidate among the eligible brokers."""
         place = replicas.index(broker)
         self._remove(replicas, broker)
         self._add(replicas, place)
 
     def resize(self, replicas: list[int], wanted: int) -> None:
-        """Shrink or grow a replica list by removing the worst-placed replicas or adding the best candidates."""
+        """Resize a replica list. To shrink it, remove the brokers with the highest placement cost. To grow it, add the brokers with the
+        lowest cost.
+        """
         while len(replicas) > wanted:
             self._remove(replicas, max(reversed(replicas), key=lambda candidate: self._cost(candidate, replicas)))
         while len(replicas) < wanted:

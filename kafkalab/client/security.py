@@ -157,7 +157,7 @@ class ClusterAccess:
     protocol: str = PROTOCOLS[0]
     """The security protocol for the address that users are told to connect to. KafkaLab's own clients may use a different listener."""
     properties_file: Path | None = None
-    """The config file that Kafka's tools need to connect to the user-facing address."""
+    """The config file that lets Kafka's tools connect to the address that is shown to users."""
     login: Login | None = None
     """The admin user's credentials, if KafkaLab created the cluster's users."""
     own_properties_file: Path | None = None

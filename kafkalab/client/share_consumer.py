@@ -226,7 +226,7 @@ class ShareConsumer:
             return []
         self._turn += 1
         node_id = sorted(led)[self._turn % len(led)]
-        # Long-poll only after every leader has returned an empty fetch.
+        # Long-poll this leader only if all the other leaders have just returned empty fetches.
         wait_s = min(left_s, self._max_wait_s / len(led) ** 2) if self._empty_fetches >= len(led) - 1 else 0.0
         self._empty_fetches += 1
         if acquired := self._fetch(node_id, led[node_id], wait_s):
@@ -354,7 +354,7 @@ def _by_topic_id(entries: Mapping[_Key, object]) -> list[Any]:
 
 
 def _runs(kinds: Mapping[int, AcknowledgeType]) -> list[dict[str, Any]]:
-    """Build one acknowledgement batch for each run of consecutive offsets with the same acknowledgement type."""
+    """Build one acknowledgement batch for each range of consecutive offsets that have the same acknowledgement type."""
     runs: list[dict[str, Any]] = []
     for offset, kind in sorted(kinds.items()):
         if runs and runs[-1]["last_offset"] == offset - 1 and runs[-1]["acknowledge_types"][0] == kind:

@@ -21,7 +21,7 @@ def command_line(words: Sequence[str], bootstrap: str, platform: str = sys.platf
 def _quoted(word: str, platform: str) -> str:
     if platform != "win32":
         return shlex.quote(word)
-    # Also quote words that contain commas or equals signs, because batch files split arguments at those characters.
+    # Also quote arguments that contain commas or equals signs, because batch files treat those characters as separators.
     return word if re.fullmatch(r"[\w.:\\/-]+", word) else '"' + word.replace('"', '""') + '"'
 
 

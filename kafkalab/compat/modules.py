@@ -1,4 +1,4 @@
-"""Imports moved modules by their old paths, with a ``DeprecationWarning``."""
+"""Allows modules that have moved to be imported from their old paths, with a ``DeprecationWarning``."""
 
 from __future__ import annotations
 

@@ -35,7 +35,7 @@ _MALFORMED: Final = (ValueError, OverflowError, TypeError, KeyError, AttributeEr
 class Store(StrEnum):
     """Identifies one of Connect's internal topics. The enum value is the suffix of the client id that workers use to access the topic.
 
-    The config topic is listed first, because the configs are needed to determine which passwords to mask.
+    The config topic is listed first, because its records determine which passwords must be masked.
     """
 
     CONFIGS = "configs"

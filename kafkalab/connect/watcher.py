@@ -72,7 +72,7 @@ class ConnectWorker(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class ConnectState:
-    """A snapshot of a worker group. Contains no passwords."""
+    """A snapshot of a Connect worker group's state. Contains no passwords."""
 
     group_id: str
     workers: Sequence[ConnectWorker] = ()
@@ -88,7 +88,7 @@ class ConnectState:
         return any(worker.version for worker in self.workers)
 
     def call(self, work: Callable[[WorkerApi], T], timeout_s: float = TIMEOUT_S) -> T:
-        """Run ``work`` against the first worker that accepts the connection."""
+        """Call ``work`` with a REST client for the first Connect worker that accepts a connection."""
         failure = WorkerAbsent(NO_WORKER)
         for worker in self.workers:
             if worker.version:
@@ -142,7 +142,7 @@ class ConnectWatcher:
             except WorkerError as error:
                 connectors, problem = connectors or list(state.connectors.values()), problem or str(error)
         self._load_password_keys(state, {*self._replay.plugins(), *(known.plugin for known in connectors)})
-        # Tell the masker about the passwords in all current and previous configs, so that it can also hide them in stack traces.
+        # Register the passwords from all current and previous configs for masking, so that they are also hidden in stack traces.
         for connector in connectors:
             self._masker.settings(connector.plugin, connector.settings)
         history = self._replay.history(self._masker) if has_news or len(self._masker.typed) != known_plugins else state.history

@@ -1,1 +1,1 @@
-"""The HTTP API for controlling a running lab from another process, and the registry used to discover running labs."""
+"""The HTTP API for controlling a running cluster from another process, and the registry used to discover running clusters."""

@@ -45,7 +45,7 @@ _CAPTURE_NOTICE: Final = "Request capture is now on. To include earlier requests
 
 
 def create_app(service: ControlService) -> ASGIApp:
-    """Build the ASGI application for a lab's control API, including its host, origin and token checks."""
+    """Build the ASGI application for a cluster's control API, including its host, origin and token checks."""
     handlers = _Handlers(service)
     routes = [Route(f"{PREFIX}/openapi.json", handlers.openapi), Route(f"{PREFIX}/text", handlers.text, methods=["POST"])]
     routes.append(Route(f"{PREFIX}/stream", handlers.stream))

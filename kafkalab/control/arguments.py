@@ -19,7 +19,7 @@ class InvalidRequest(ValueError):
 
 
 class TextCommand(msgspec.Struct, forbid_unknown_fields=True):
-    """The arguments of a ``kafkalab ctl`` command, such as ``["kill", "2"]``."""
+    """A ``kafkalab ctl`` command as a list of tokens, such as ``["kill", "2"]``."""
 
     words: list[str]
 

@@ -1,4 +1,4 @@
-"""Generates test code that reproduces a fault rule. The generated tests control the lab through its HTTP API.
+"""Generates test code that reproduces a fault injection rule. The generated tests control the cluster through its HTTP API.
 
 The generated tests follow the same steps as the pytest version in :mod:`kafkalab.engine.faults.as_test`. Names supplied by Kafka clients
 appear in the generated code only as JSON string literals.
@@ -106,7 +106,7 @@ wait $!""",
 
 
 def as_http_test(language_name: str, plan: FaultTestPlan, *, brokers: int = 1) -> str:
-    """Generate the source code of a test that applies a fault plan. The plan must contain a single rule."""
+    """Generate the source code of a test that injects the fault described by ``plan``. The plan must contain a single rule."""
     language = LANGUAGES[language_name]
     (rule,) = plan.rules
 

@@ -21,7 +21,7 @@ CONNECT_TIMEOUT_S: Final = 10.0
 
 
 class ControlError(HostError):
-    """A request to a lab failed. ``status`` is the HTTP status, or 0 if there was no response.
+    """A request to a cluster's control API failed. ``status`` is the HTTP status, or 0 if there was no response.
 
     ``kafka_error`` is the name of the Kafka error if a broker rejected the operation.
     """
@@ -34,14 +34,14 @@ class ControlError(HostError):
 
 @dataclass(frozen=True)
 class ControlClient:
-    """Sends requests to one lab. All methods are thread-safe, and raise :class:`ControlError` on failure."""
+    """Sends requests to one cluster's control API. All methods are thread-safe, and raise :class:`ControlError` on failure."""
 
     url: str
     token: str = field(repr=False)
 
     @classmethod
     def of(cls, lab: RunningLab) -> Self:
-        """Create a client for a running lab, after checking that the lab's API version is supported."""
+        """Create a client for a running cluster, after checking that the cluster's control API version is supported."""
         if lab.api_version != API_VERSION:
             raise ControlError(VERSION_MISMATCH.format(name=lab.name, theirs=lab.version, ours=__version__))
         return cls(lab.url, lab.token)

@@ -1,6 +1,6 @@
-"""A file-based registry of the user's running labs.
+"""A file-based registry of the user's running KafkaLab clusters.
 
-Each lab writes a JSON file, and holds a lock on a second file to show that it is alive. The OS releases the lock even if the process is
+Each cluster writes a JSON file, and holds a lock on a second file to show that it is alive. The OS releases the lock even if the process is
 killed. A process id would be less reliable, because an unrelated process can reuse it.
 """
 
@@ -31,23 +31,23 @@ VERSION_MISMATCH: Final = translatable(
 )
 _SUFFIX: Final = ".kafkalab-lab"
 _OWNER_NOTE: Final = "lab"
-"""The marker that a lab writes to its lock file to show that the lock is held by a lab. Other processes also take the lock briefly, when
-they check for stale entries.
+"""The text written to the lock file to show that a running cluster holds the lock. It is needed because other processes also take the lock
+briefly, when they check for stale entries.
 """
 
 
 @dataclass(frozen=True, kw_only=True)
 class RunningLab:
-    """A lab's entry in the registry of running labs. Other KafkaLab versions read these entries, so new fields need defaults."""
+    """An entry in the registry of running clusters. Other KafkaLab versions read these entries, so new fields need defaults."""
 
     name: str
     source: str
-    """How the lab was started: ``app``, ``serve``, ``exec``, ``audit`` or ``python``."""
+    """How the cluster was started: ``app``, ``serve``, ``exec``, ``audit`` or ``python``."""
     pid: int
     started_ms: int
     cluster_id: str
     bootstrap_servers: str
-    """The broker addresses at the time the lab was started."""
+    """The broker addresses at the time the cluster was started."""
     url: str
     token: str = field(repr=False)
     version: str
@@ -55,12 +55,12 @@ class RunningLab:
 
 
 def labs_directory() -> Path:
-    """Return the directory in which running labs register themselves. The directory may not exist yet."""
+    """Return the directory in which running clusters are registered. The directory may not exist yet."""
     return Path(os.environ.get(DIRECTORY_VARIABLE) or Path(platformdirs.user_state_dir("kafkalab", appauthor=False), "labs")).absolute()
 
 
 class Registration:
-    """Keeps a lab in the registry of running labs until :meth:`close` is called.
+    """Keeps a cluster listed in the registry of running clusters until :meth:`close` is called.
 
     Only the current user can read the entry, because it contains the API token.
 
@@ -79,13 +79,15 @@ class Registration:
             raise
 
     def close(self) -> None:
-        """Remove the lab from the registry of running labs."""
+        """Remove this cluster from the registry of running clusters."""
         self._lock.release()
         _remove(self._path)
 
 
 def running_labs() -> list[RunningLab]:
-    """Return the running labs, oldest first. Entries left behind by killed labs are removed, and unreadable entries are skipped."""
+    """Return the running KafkaLab clusters, oldest first. Entries left behind by killed processes are removed, and unreadable entries are
+    skipped.
+    """
     import msgspec
 
     labs = []
@@ -96,16 +98,14 @@ def running_labs() -> list[RunningLab]:
 
 
 def lab_at(bootstrap_servers: str) -> RunningLab | None:
-    """Find a running lab by broker address, or return None. The given addresses are compared with the addresses that each lab had at
-    startup.
-    """
+    """Find a running cluster by broker address, or return None. Only the addresses that each cluster had at startup are considered."""
     wanted = normalized_addresses(bootstrap_servers)
     return next((lab for lab in reversed(running_labs()) if wanted & normalized_addresses(lab.bootstrap_servers)), None)
 
 
 def why_incompatible(lab: RunningLab) -> str:
-    """Explain why the app cannot open a lab, or return an empty string. Unlike ``ctl``, the app requires the lab to run exactly the same
-    KafkaLab version.
+    """Explain why the app cannot open a running cluster, or return an empty string. Unlike ``ctl``, the app requires the cluster to run
+    exactly the same KafkaLab version.
     """
     if (lab.version, lab.api_version) == (__version__, API_VERSION):
         return ""
@@ -118,14 +118,14 @@ def normalized_addresses(bootstrap_servers: str) -> set[str]:
 
 
 def remove_unused_directory() -> None:
-    """Remove any registry entries left behind by killed labs, and then remove the directory if it is empty."""
+    """Remove any discovery entries left behind by killed KafkaLab processes, and then remove the directory if it is empty."""
     _remove_stale_entries()
     with suppress(OSError):
         labs_directory().rmdir()
 
 
 def _remove_stale_entries() -> list[Path]:
-    """Remove the registry entries of labs that are no longer running, and return the paths of the remaining entries."""
+    """Remove the discovery files for clusters that are no longer running, and return the paths of the remaining files."""
     live = []
     for path in labs_directory().glob(f"*{_SUFFIX}"):
         try:
@@ -145,6 +145,7 @@ def _lock_file(entry: Path) -> Path:
 
 
 def _remove(entry: Path) -> None:
-    with suppress(OSError):  # On Windows, this fails if the file is open elsewhere. The deletion is retried the next time labs are listed.
+    # On Windows, this fails if the file is open elsewhere. The deletion is retried the next time the running clusters are listed.
+    with suppress(OSError):
         _lock_file(entry).unlink(missing_ok=True)
         entry.unlink(missing_ok=True)

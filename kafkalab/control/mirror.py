@@ -1,5 +1,5 @@
-"""The cluster host that the app uses for a lab running in another process. It mirrors the lab's telemetry, and sends commands and queries
-over HTTP.
+"""A proxy that lets the app control a KafkaLab cluster running in another process. It mirrors the cluster's telemetry, and sends commands
+and queries over HTTP.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ CATCH_UP_TIMEOUT_S: Final = 5.0
 
 
 class LabMirror(ClusterProxy):
-    """A connection to a lab on this machine. By the time a command returns, its effects are visible in :attr:`hub`."""
+    """A connection to a KafkaLab cluster on this machine. By the time a command returns, its effects are visible in :attr:`hub`."""
 
     def __init__(self, lab: RunningLab) -> None:
         self.hub: Final = TelemetryHub()
@@ -54,9 +54,9 @@ class LabMirror(ClusterProxy):
         self._end_reason = ""
 
     def start(self) -> None:
-        """Connect, and wait for the lab's current state.
+        """Connect to the cluster, and wait until its current state has been received.
 
-        :raises HostError: if the lab runs another version, rejects the connection or does not respond.
+        :raises HostError: if the cluster runs a different KafkaLab version, rejects the connection or does not respond.
         """
         if reason := why_incompatible(self._lab):
             raise HostError(reason)
@@ -65,14 +65,14 @@ class LabMirror(ClusterProxy):
         self._require_host_info()
 
     def wait_until_ready(self, timeout: float) -> None:
-        """Return immediately, because a lab can be opened in any state, even with all its brokers down."""
+        """Return immediately. The UI can connect to a cluster in any state, even if all its brokers are down."""
 
     def close(self) -> None:
-        """Disconnect. The lab keeps running."""
+        """Disconnect. The cluster keeps running."""
         self._end(translatable("The window is closing."))
 
     def forward(self, method: str, /, *args: Any, **named: Any) -> Any:
-        """Run a command or query in the lab. See :func:`decode_result` for the type of the result."""
+        """Run a command or query on the remote cluster. See :func:`decode_result` for the type of the result."""
         if self._end_reason:
             raise HostError(self._end_reason)
         operation = OPERATIONS[method]
@@ -138,7 +138,7 @@ class LabMirror(ClusterProxy):
 
     def _follow_stream(self) -> None:
         layouts: Layouts | None = None
-        # Read without a timeout. The lab may be running inside a test process that is paused in a debugger.
+        # Read without a timeout. The cluster may be running inside a test process that is paused in a debugger.
         with self._client.open("stream") as response:
             for message in read_messages(response):
                 if self._end_reason:
@@ -151,7 +151,9 @@ class LabMirror(ClusterProxy):
                     self._apply_frame(frame)
 
     def _with_reachable_addresses(self, facts: HostFacts) -> HostFacts:
-        """Use the container's published addresses, because the lab's own listener may be reachable only inside the container."""
+        """If the cluster runs in a container, use the container's published addresses. The addresses that the cluster reports may be
+        reachable only inside the container.
+        """
         if self._lab.source != PUBLISHED:
             return facts
         servers = self._lab.bootstrap_servers

@@ -1,4 +1,4 @@
-"""Discovers a lab through its published control API. This is used for labs that are not in the registry of running labs, such as a lab in a
+"""Discovers a cluster through the URL of its control API. This is used for clusters that are not registered locally, such as a cluster in a
 container.
 """
 
@@ -11,14 +11,14 @@ from typing import Final
 from kafkalab.control.discovery import TOKEN_VARIABLE, URL_VARIABLE, RunningLab, normalized_addresses
 
 PUBLISHED: Final = "published"
-"""The ``source`` value for a lab that was discovered by URL."""
+"""The ``source`` value for a cluster that was discovered by URL."""
 RESPONSE_TIMEOUT_S: Final = 10.0
 
 
 def published_lab_at(bootstrap_servers: str) -> RunningLab | None:
-    """Return the lab specified by ``KAFKALAB_URL`` and ``KAFKALAB_TOKEN``, provided that it advertises one of these broker addresses.
+    """Return the cluster specified by ``KAFKALAB_URL`` and ``KAFKALAB_TOKEN``, provided that it advertises one of these broker addresses.
 
-    :raises ControlError: if the lab does not respond or rejects the token.
+    :raises ControlError: if the cluster does not respond or rejects the token.
     """
     url, token = os.environ.get(URL_VARIABLE), os.environ.get(TOKEN_VARIABLE)
     if not url or not token:

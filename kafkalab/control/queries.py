@@ -1,4 +1,4 @@
-"""Queries that are defined only for the HTTP API. Most of them stand in for a ``Lab`` property, or for a ``Lab`` method that writes a
+"""Queries that exist only in the HTTP API. Most of them are the HTTP equivalent of a ``Lab`` property, or of a ``Lab`` method that writes a
 file.
 """
 
@@ -138,12 +138,12 @@ class ControlQueries:
 
     @query(read_only=False)
     def start_recording(self) -> None:
-        """Start recording in memory, unless the cluster is already recording."""
+        """Start an in-memory recording of the cluster, unless one is already in progress."""
         self._cluster.start_recording()
 
     @query(read_only=False)
     def note_failure(self, title: str, detail: str = "") -> None:
-        """Mark a failure at the current time, so that the app jumps to this point when the recording is opened."""
+        """Mark the current time as the point of failure. The app jumps to this point when it opens the recording."""
         self._cluster.note_failure(title, detail)
 
     @query()
@@ -185,8 +185,8 @@ class ControlQueries:
 
     @query()
     def uncommitted(self, group: str | None = None) -> list[seeding.SeededRecord]:
-        """Return the seeded records (see ``seed``) whose offsets the group has not committed. If no group is given, return the records that
-        no group has committed.
+        """Return the records written by ``seed`` whose offsets the group has not committed. If no group is given, return the records whose
+        offsets no group has committed.
         """
         return seeding.uncommitted(self._cluster, self._seeded, group)
 

@@ -26,8 +26,8 @@ from kafkalab.registry.subjects import IncompatibleSchema
 
 WINDOW_S: Final = 30.0
 REPORTS_MAX: Final = 20
-"""The maximum number of reports per subject and error in each time window. A limit is needed because a serializer repeats its failed
-request for every record.
+"""The maximum number of times that the same error is reported for a subject in each time window. A limit is needed because a serializer
+repeats its failed request for every record.
 """
 PROBLEMS_MAX: Final = 3
 _REJECTIONS: Final = (Code.INCOMPATIBLE, Code.INVALID_SCHEMA, Code.SCHEMA_TOO_LARGE, Code.NOT_PERMITTED)

@@ -1,4 +1,4 @@
-"""The life cycle of a lab's schema registry.
+"""Manages the life cycle of a cluster's schema registry.
 
 This module is imported during cluster startup. The HTTP and schema libraries are not imported until the first client connects.
 """
@@ -93,7 +93,7 @@ class RegistryService:
             except HostError as e:
                 if self.cluster.options.schema_registry:
                     raise
-                # The user did not explicitly request the registry for this run, so continue without the registry.
+                # The user did not explicitly request the schema registry this time, so continue without it.
                 _log.warning("%s", e)
                 self.cluster.hub.level(SchemaRegistryKey(), SchemaRegistryLevel(failure=str(e)))
             self._is_due = False
@@ -143,7 +143,7 @@ class RegistryService:
             self._store.reset()
 
     def close(self) -> None:
-        """Stop the registry because the cluster is closing."""
+        """Stop the schema registry as part of shutting down the cluster."""
         with self._lock:
             self._is_closed = True
             self._close_listener()

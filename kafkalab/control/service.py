@@ -1,4 +1,4 @@
-"""The life cycle of a lab's control API. This module is imported during cluster startup, so it must not import the HTTP libraries."""
+"""Starts and stops a cluster's control API. This module is imported during cluster startup, so it must not import the HTTP libraries."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _log = logging.getLogger(__name__)
 
 
 class ControlService:
-    """Serves a cluster's control API, and keeps the cluster registered as a running lab until :meth:`close` is called.
+    """Serves a cluster's control API. Also registers the cluster so that other processes can discover it, until :meth:`close` is called.
 
     :param on_command: called with the name of each command after it has run.
     :param on_reset: called after the cluster has been reset.
@@ -99,7 +99,7 @@ class ControlService:
     def note_ready(self) -> None:
         """Save the cluster's initial state for :meth:`reset`. The state is saved only the first time the cluster becomes ready."""
         if not self.is_ready and self._cluster_options.data_dir is None and not self._cluster_options.zookeeper:
-            # An injected fault can make this call fail. Ignore the error, because the cluster is still usable without reset().
+            # An injected fault can make this call fail. Ignore the error: reset() will be unavailable, but the cluster is still usable.
             with suppress(HostError):
                 self._reset = ClusterReset(self.cluster, self.cluster.hub, self._supervisor)
         self.is_ready = True
@@ -140,7 +140,7 @@ class ControlService:
         return True
 
     def close(self) -> None:
-        """Remove the lab from the registry of running labs, and stop the HTTP server."""
+        """Remove this cluster from the registry of running clusters, and stop the HTTP server."""
         if self._registration is not None:
             self._registration.close()
         self.listener.close()

@@ -1,4 +1,4 @@
-"""Starts a lab's control API. The route modules are not imported until the first client connects."""
+"""Starts a cluster's control API. The route modules are not imported until the first client connects."""
 
 from __future__ import annotations
 

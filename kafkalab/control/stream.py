@@ -1,7 +1,7 @@
-"""Streams a lab's telemetry to the app.
+"""Streams a cluster's telemetry to the app.
 
-The telemetry hub is drained only when the socket can accept more data. A slow reader therefore receives the latest gauge values and misses
-the oldest events, but never blocks the nodes.
+Telemetry is read only when the socket can accept more data, so a slow reader never blocks the nodes. Such a reader misses the oldest
+events, but still receives the latest state.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ FRAME_INTERVAL_S: Final = 0.05
 
 
 class TelemetryStream:
-    """The ASGI application for the stream route."""
+    """The ASGI application for the HTTP endpoint that streams telemetry."""
 
     def __init__(self, service: ControlService) -> None:
         self._service = service
@@ -78,7 +78,7 @@ class TelemetryStream:
 
 
 def _next_frame(reader: HubSubscription) -> RecordedFrame:
-    # Read the clock first, so that the frame contains everything reported before its timestamp.
+    # Take the timestamp before reading the telemetry, so that the frame includes everything that was reported up to that time.
     at_ms = time.time() * 1000
     return RecordedFrame(*reader.drain(EVENTS_QUEUED_MAX), at_ms)
 

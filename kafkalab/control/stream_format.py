@@ -23,7 +23,7 @@ _LENGTH: Final = struct.Struct(">I")
 
 
 class StreamMessage(msgspec.Struct, omit_defaults=True):
-    """An update from a lab."""
+    """An update streamed from a running cluster."""
 
     frames: bytes
     """An array of frames in the recording format."""

@@ -51,8 +51,8 @@ def _text(result: object) -> str:
             footer = [f"{result.total:,} requests match. For the next page, add after={result.next}"] if result.next else []
             return _text([*map(line_of, result.requests), *footer])
         case TopicLedger():
-            # Change the wording here instead of in the ledger. The ledger's text must not change, because it also appears in text command
-            # replies that scripts parse.
+            # Reword the text here rather than in ``TopicLedger``. The original text must stay stable, because scripts parse it in command
+            # output.
             return str(result).replace("at least 0 ", "0 known to be ")
         case ClusterSnapshot():
             return _cluster(result)

@@ -1,7 +1,7 @@
 """Reads record batches from a source partition and repacks them for the target cluster.
 
 A Produce request can hold only one batch per partition, so each batch needs its own request. To reduce the number of requests, small
-batches are merged. Large batches only get a new header. Record keys, values and headers are never decoded.
+batches are merged. For large batches, only the batch header is rewritten. Record keys, values and headers are never decoded.
 """
 
 from __future__ import annotations
@@ -39,7 +39,9 @@ FETCH_BYTES: Final = 4 << 20
 MERGED_BYTES_MAX: Final = 1 << 20
 LARGE_RECORDS: Final = 500
 LARGE_BYTES: Final = 256 << 10
-"""Once a batch reaches this size or ``LARGE_RECORDS`` records, sending it separately is cheaper than merging it."""
+"""If a batch has at least this many bytes or ``LARGE_RECORDS`` records, sending it on its own is cheaper than merging it with other
+batches.
+"""
 RECORD_HEAD_BYTES_MAX: Final = 21
 """The maximum combined size of a record's length, attributes, timestamp delta and offset delta fields."""
 UNDECIDED: Final = translatable("The partition leader cannot tell yet whether the transaction at offset {offset} was committed or aborted.")

@@ -48,8 +48,8 @@ class Bookmark(NamedTuple):
     it has either all of these records or none.
     """
     restore: Mapping[str, str | None] | None = None
-    """The original values of the topic configs that the copy has temporarily changed. None if the bookmark comes from an older KafkaLab
-    version that did not store them.
+    """The original values of the topic configs that were temporarily changed for the copy operation. None if the bookmark was written by an
+    older KafkaLab version, which did not store these values.
     """
 
 
@@ -62,7 +62,7 @@ def parse_bookmarks(commits: Mapping[TopicPartition, Committed]) -> dict[TopicPa
 
 
 def stored_format(text: str) -> int:
-    """The format version of a bookmark, or 0 if the text is not a bookmark."""
+    """Return the format version of the copy progress stored in ``text``, or 0 if the text contains something else."""
     try:
         version = json.loads(text)["format"]
     except (ValueError, TypeError, KeyError, RecursionError):

@@ -1,8 +1,8 @@
 """Compares a copied partition with its source, record by record. The same pass translates source offsets to target offsets.
 
-Each copied record has an index, which is its position in the order of copying. On the target, the producer sequence number gives this
-index, even if records are deleted or other producers write to the partition. On the source, the index is not stored, so the comparison
-assumes the lowest possible index for each record.
+Copied records are numbered in the order in which they were copied. On the target, this index is given by the producer sequence number, even
+if records are deleted or other producers write to the partition. The source does not store the index, so the comparison assumes the lowest
+possible index for each source record.
 
 Offset translation is exact if the source still has every copied record, or if the source offsets have no gaps. Otherwise, a translated
 offset can be too low, but never too high.
@@ -81,8 +81,8 @@ class PartitionComparison:
                     self.foreign_count += batch.header.record_count
 
     def _seek(self, index: int) -> None:
-        """Advance to the target batch that contains the copied record with this index. If that batch is gone, advance to the next batch, if
-        any.
+        """Advance to the batch on the target cluster that contains copied record number ``index``. If that batch no longer exists, advance
+        to the next batch, if any.
         """
         while self._target_end <= index:
             self._target_batch = next(self._arrivals, None)
@@ -97,12 +97,12 @@ class PartitionComparison:
             self._target_end = self._target_index + header.last_offset_delta + 1
 
     def _advance_to(self, offset: int) -> int:
-        """Advance to the earliest copied record that could have come from the given source offset. Return that record's offset on the
-        target.
+        """Skip ahead on the target cluster to the first record that could be a copy of the record at the given source offset. Return the
+        target offset.
         """
         bookmark = self.transfer.bookmark
-        # Every remaining record takes up at least one source offset. Subtracting the number of remaining offsets from the number of copied
-        # records therefore gives a lower bound for this record's index in the copy.
+        # Compute a lower bound for this record's index in the copy. Each record takes up at least one source offset, so the index is at
+        # least the number of copied records minus the number of remaining offsets.
         self._index = max(self._index, bookmark.copied - max(0, bookmark.source_end - offset))
         self._seek(self._index)
         return (

@@ -82,7 +82,9 @@ class LogRange(NamedTuple):
 
 
 def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source: range, target: range) -> Iterator[Difference]:
-    """Yield the differences in a copied partition. ``source`` and ``target`` are the partition's current offset ranges on each cluster."""
+    """Yield the differences between a partition and its copy. ``source`` and ``target`` are the partition's current offset ranges on the
+    two clusters.
+    """
     partition, bookmark = comparison.transfer.partition, comparison.transfer.bookmark
     surplus = comparison.target_count - comparison.source_count
     if "compact" in topic.cleanup_policy:

@@ -43,7 +43,7 @@ class CopyOptions:
     config: Mapping[str, str] = field(default_factory=dict, hash=False)
     """Topic configs to set on every new topic."""
     drop_config: Sequence[str] = ()
-    """Topic configs to leave at the target's default, unless ``config`` sets them."""
+    """Topic configs that are not copied. They keep the target cluster's defaults, unless ``config`` sets them."""
     schemas: bool = True
     """Copy the schemas that the records use, if both the source and the target have a schema registry."""
 
@@ -74,8 +74,8 @@ CopyWish = CopyOptions
 
 
 class CopyProgress(NamedTuple):
-    """The progress of a copy. During planning and preparation, ``done`` and ``total`` are numbers of topics. In later stages, they are
-    numbers of source offsets.
+    """The progress of a copy operation. During planning and preparation, ``done`` and ``total`` count topics. In later stages, they count
+    source offsets.
     """
 
     stage: str
@@ -105,7 +105,7 @@ class CopiedTopic:
     ranges: dict[TopicPartition, range] = field(default_factory=dict)
     """The source offset ranges that remain to be copied. Empty if records are not copied."""
     resumed: frozenset[TopicPartition] = frozenset()
-    """The partitions that have saved progress from an earlier run of the copy."""
+    """The partitions for which an earlier copy operation saved its progress."""
     restore: dict[str, str | None] = field(default_factory=dict)
     """The config values to restore after the records are copied. None removes the override."""
     cleanup_policy: str = "delete"

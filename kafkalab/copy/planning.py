@@ -1,4 +1,4 @@
-"""Plans a copy by reading both clusters."""
+"""Inspects the source and target clusters to decide what to copy."""
 
 from __future__ import annotations
 
@@ -86,8 +86,8 @@ class _Planner:
         self._plan, self._options, self._source, self._target, self._target_cluster = plan, options, source, target, target_cluster
         self._configs = ConfigPlanner(target, target_cluster.brokers, options, plan.notes)
         self._all_ranges: dict[TopicPartition, range] = {}
-        """The source offset ranges covered by this run and by earlier runs. Earlier runs are included because they may have copied records
-        without their schemas.
+        """The source offset ranges covered by this copy operation and by earlier ones. Earlier operations are included because they may
+        have copied records without their schemas.
         """
 
     def fill(self, source_cluster: ClusterMetadata, on_progress: Callable[[CopyProgress], object]) -> None:

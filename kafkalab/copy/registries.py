@@ -119,7 +119,7 @@ class CopyRegistry:
             try:
                 current = self._request("GET", path)
                 if not isinstance(current, dict) or current.get("mode") == previous:
-                    return  # The registry also rejected the switch to IMPORT mode, so there is nothing to restore.
+                    return  # The mode is unchanged, so the earlier switch to IMPORT mode must have failed too. There is nothing to restore.
             except CopyError:
                 pass
             raise CopyError(joined((error, import_mode_warning(subject)), " ")) from None

@@ -1,6 +1,6 @@
 """Executes a copy plan: imports schemas, creates topics, copies and verifies records, then copies group offsets and ACLs.
 
-ACLs come last because they can revoke the copy client's own access.
+ACLs come last because they can revoke access for the client that is doing the copying.
 """
 
 from __future__ import annotations
@@ -52,11 +52,13 @@ COMPARING: Final = translatable("Comparing source and target")
 
 @dataclass
 class CopyReport:
-    """The result of a copy. The copy succeeded if ``problems`` is empty."""
+    """The result of a copy operation. The operation succeeded if ``problems`` is empty."""
 
     created: list[str] = field(default_factory=list)
     arrived: dict[str, int] = field(default_factory=dict)
-    """The number of records that the target has acknowledged for each topic, including records copied in earlier runs."""
+    """For each topic, the number of records that the target cluster has acknowledged. This includes records that were copied before the
+    operation was resumed.
+    """
     equal: dict[str, int] = field(default_factory=dict)
     """The number of records per topic that were verified to be identical on the source and the target."""
     groups: list[str] = field(default_factory=list)
@@ -75,7 +77,7 @@ class CopyReport:
 
     @property
     def is_complete(self) -> bool:
-        """Whether the target matches the selected part of the source."""
+        """Whether the copied data in the target cluster matches the source."""
         return not (self.problems or self.differences)
 
     def lines(self) -> list[str]:
@@ -225,9 +227,9 @@ class _CopyRun:
         if any(topic.ranges for topic in plan.topics):
             with at(TARGET, plan.bookmark_group):
                 bookmarks = load_bookmarks(target, plan.bookmark_group)
-        # These clients ignore cancellation, so that the copy cannot be interrupted between creating a topic and saving its bookmarks. The
-        # next run needs the bookmarks to tell that this copy created the topic. One client creates topics and another saves bookmarks, so
-        # that throttled topic creation does not delay the bookmarks.
+        # Creating a topic and saving its progress bookmarks must not be interrupted, so these clients ignore cancellation. Without the
+        # bookmarks, a resumed copy could not tell that it had created the topic. Bookmarks are saved by a separate client, so that they are
+        # not delayed when topic creation is throttled.
         with plan.target.client(TIMEOUT_S, None) as creator, plan.target.client(TIMEOUT_S, None) as writer:
             creator.on_wait = self._on_wait
             self._run_in_parallel(
@@ -287,8 +289,8 @@ class _CopyRun:
                 if error.error not in (*REJECTIONS, Errors.TOPIC_AUTHORIZATION_FAILED):
                     raise
                 del topic.restore[key]
-                # Abort only if the timestamp type cannot be changed, because LogAppendTime would silently overwrite the record timestamps.
-                # If a timestamp limit cannot be changed, it is safe to continue: any record that exceeds the limit causes a visible error.
+                # If the timestamp type cannot be changed, abort, because LogAppendTime would silently overwrite the record timestamps. If
+                # only a timestamp limit cannot be changed, continue, because any record that exceeds the limit causes a visible error.
                 if key == TIMESTAMP_TYPE:
                     text = translatable(
                         "{topic}: the original timestamps cannot be preserved ({error}). To copy the records with new timestamps, use"
@@ -323,8 +325,8 @@ class _CopyRun:
                     # The target may be unreachable, so disable retries instead of waiting for a timeout on each remaining topic.
                     target.timeout_s = 0
             if restored:
-                # Ignore errors while updating the bookmarks. The next run can tell without them that the configs have already been
-                # restored.
+                # Ignore errors while saving the progress. Even without this update, a resumed copy can detect that the configs have already
+                # been restored.
                 with suppress(ClientError):
                     stored = load_bookmarks(target, group)
                     save_bookmarks(

@@ -147,8 +147,8 @@ class _SchemaPlanner:
                 "{subject}: the search for schemas was stopped because {count} schema IDs were missing from the source registry."
             )
         self._plan.notes.append(text.format(subject=subject, id=ids[0], count=len(ids)))
-        # Report the missing schemas as a difference between the clusters only if the subject exists. If there is no subject, the records
-        # probably use another binary format, and their first bytes merely look like a schema id.
+        # Report missing schemas only if the subject exists. Otherwise, they do not count as a difference between the clusters: the records
+        # probably use another binary format whose first bytes happen to look like a schema id.
         if self._source.numbers(subject):
             self._plan.differences.append(self._plan.notes[-1])
 
@@ -199,7 +199,7 @@ class _SchemaPlanner:
         )
 
     def check_target(self) -> list[str]:
-        """Find the schema versions that the target does not have yet, and add them to the plan. Return any conflicts."""
+        """Find the schema versions that are missing from the target registry, and add them to the copy plan. Return any conflicts."""
         versions = self._with_references(self._needed)
         problems = []
         for version in versions:

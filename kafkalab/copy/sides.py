@@ -30,7 +30,7 @@ class CopyError(ClientError):
 
 
 class CopySide(NamedTuple):
-    """The connection settings of a cluster."""
+    """The connection settings for the source or target cluster."""
 
     bootstrap: str
     security: ClientSecurity = PLAINTEXT
@@ -39,7 +39,7 @@ class CopySide(NamedTuple):
 
     @classmethod
     def of(cls, lab: Lab) -> Self:
-        """Connect to a running lab. If security is enabled, log in as the lab's superuser."""
+        """Connect to a running KafkaLab cluster. If security is enabled, log in as its superuser."""
         registry = None
         if lab.schema_registry_url:
             registry = RegistryAddress(lab.schema_registry_url, *lab.schema_registry_config().get(_USER_INFO, "").split(":", 1))
@@ -65,7 +65,7 @@ def registry_address(url: str, properties_file: str = "") -> RegistryAddress:
 
 @contextmanager
 def at(side: str, subject: object = None) -> Iterator[None]:
-    """Prefix client error messages with the cluster (source or target) and the affected topic, partition or group."""
+    """Add a prefix to client error messages. The prefix names the cluster (source or target) and the affected topic, partition or group."""
     try:
         yield
     except (Cancelled, CopyError):

@@ -100,10 +100,10 @@ class ConfigPlanner:
         return effective
 
     def plan_existing(self, topic: CopiedTopic, source: Mapping[str, Setting], bookmarks: Collection[Bookmark]) -> list[str]:
-        """Add a note to the copy plan for each config that differs between the source topic and an existing target topic.
+        """Add a note to the copy plan that lists the configs that differ between the source topic and an existing target topic.
 
-        Return the notes that indicate an incomplete copy. A difference that is only due to the two clusters' defaults does not make a copy
-        incomplete. Temporary changes to the target topic's configs are planned only if an earlier copy operation created that topic.
+        Return the note in a list if the differences make the copy incomplete. Differences in the two clusters' defaults do not count. The
+        plan temporarily changes the target topic's configs only if an earlier copy created that topic.
         """
         described = describe_topic(self._target, topic.name)
         values, effective = values_of(source), values_of(described)
@@ -111,8 +111,8 @@ class ConfigPlanner:
         if any(bookmark.is_created for bookmark in bookmarks):
             self._relax_timestamps(topic, values, effective, overrides)
             for bookmark in bookmarks:
-                # Bookmarks from older KafkaLab versions do not contain the original config values. Fall back to the source topic's values,
-                # as those versions did.
+                # The progress saved by older KafkaLab versions does not include the original config values. Fall back to the source topic's
+                # values, as those versions did.
                 originals = values if bookmark.restore is None else bookmark.restore
                 for key, relaxed in ANY_TIMESTAMP.items():
                     if overrides.get(key) == relaxed and originals.get(key, relaxed) != relaxed:
@@ -152,7 +152,9 @@ class ConfigPlanner:
         return attempt(topic.partitions)
 
     def _validate(self, topic: CopiedTopic, configs: Mapping[str, str]) -> dict[str, str]:
-        """Validate a topic on the target and return its effective configs. Brokers before Kafka 2.4 do not return any configs."""
+        """Ask the target cluster to validate a topic, and return the topic's effective configs. Brokers before Kafka 2.4 do not return any
+        configs.
+        """
         result = self._dry_run(topic, topic.replication_factor, configs)
         return {config.name: config.value for config in result.configs or () if config.value is not None}
 
@@ -250,8 +252,8 @@ class ConfigPlanner:
         for key, relaxed in ANY_TIMESTAMP.items():
             if effective.get(key, relaxed) == relaxed or self._options.drops(key):
                 continue
-            # Relax the limit on future timestamps only if the target's limit is stricter than the source's. The records satisfied the
-            # source's limit when they were written. The clock has only moved forward since then, so they still satisfy it.
+            # Topics can reject timestamps that are too far in the future. Relax this limit only if it is stricter on the target than on the
+            # source. The records met the source's limit when they were written, so they still meet it now.
             if key != FUTURE_LIMIT or int(effective[key]) < int(source.get(key, relaxed)):
                 topic.suspended[key] = relaxed
                 topic.restore[key] = overrides.get(key)

@@ -111,9 +111,9 @@ class PartitionTransfer:
         return result.base_offset
 
     def _has_arrived(self) -> bool:
-        """Check whether the unconfirmed batch has reached the target. If so, advance the copy progress.
+        """Check whether the batch that was sent but never acknowledged has reached the target cluster. If so, mark it as copied.
 
-        Return True if the batch has arrived or there is no unconfirmed batch.
+        Return True if the batch has arrived, or if there is no such batch.
         """
         bookmark = self.bookmark
         with at(TARGET, self.partition):

@@ -1,7 +1,7 @@
-"""Admin clients that the cluster host uses to run commands. Client errors are converted to :class:`HostError`.
+"""The admin clients that :class:`ClusterHost` uses to run commands. Client errors are converted to :class:`HostError`.
 
-The host connects to brokers over the Kafka protocol, so its requests take the same path as any other client's requests. Requests, routing
-and retries are implemented in :mod:`kafkalab.client`.
+These clients connect to the brokers over the Kafka protocol, so their requests are handled like any other client's. Requests, routing and
+retries are implemented in :mod:`kafkalab.client`.
 """
 
 from __future__ import annotations

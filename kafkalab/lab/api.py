@@ -16,7 +16,8 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
 
-# Undocumented Lab attributes that are kept for compatibility with version 0.1.0. They are grouped by the object that now provides them.
+# Undocumented :class:`Lab` attributes that are kept for compatibility with version 0.1.0. They are grouped by the object that now provides
+# them.
 _HOST_MEMBERS: Final = ("access", "is_closing", "own_bootstrap_servers", "reach", "wait_until_all_gone")
 _PRIVATE: Final = ("has_own_process", "has_window", "options", "wait_for_levels")
 
@@ -54,7 +55,7 @@ class Lab(LocalCluster):
         KRaft.
     :param zookeeper_port: the client port of the first ZooKeeper node; the others use consecutive ports. 0 picks free ports.
     :param identify_processes: if False, local processes are not looked up, and applications are named after their client ids.
-    :param control: serve the control API at :attr:`control_url`, and list the lab in ``kafkalab ps``.
+    :param control: serve the control API at :attr:`control_url`, and list the cluster in ``kafkalab ps``.
     :param control_port: the port of the control API; 0 picks a free port. Any other value implies ``control``.
     :param schema_registry: run a schema registry at :attr:`schema_registry_url`. If None, the setting last used with this data directory
         applies.
@@ -148,10 +149,10 @@ class Lab(LocalCluster):
     def start(self, timeout: float = READY_TIMEOUT_S) -> None:
         """Start all nodes, and wait until every broker is online and a test record has been produced.
 
-        A closed lab cannot be restarted, but a new lab can use the same data directory.
+        A closed :class:`Lab` cannot be restarted, but a new instance can use the same data directory.
 
-        :raises HostError: if a node fails to start, in which case all nodes are stopped. Also raised if the lab was already started,
-            in which case the cluster keeps running.
+        :raises HostError: if a node fails to start, in which case all nodes are stopped. Also raised if the cluster was already started, in
+            which case it keeps running.
         """
         was_started = self._plan is not None
         try:

@@ -3,7 +3,7 @@
 These records go through the controller's queue and the quorum like any other metadata records. Admin requests are not used, because they
 could be rejected due to an ACL, quota or config left behind by a test.
 
-Functions that take a node run on that node's thread, through ``Runner.visit``.
+Functions that take a node argument are run on that node's thread by ``Runner.visit``.
 """
 
 from __future__ import annotations
@@ -42,13 +42,11 @@ class Baseline(NamedTuple):
     """A saved copy of a cluster's metadata, to which the cluster can later be reset."""
 
     structure: object
-    """The cluster's features, voters and brokers. A reset cannot restore these, so they are saved only to detect whether they have
-    changed.
-    """
+    """The cluster's features, voters and brokers. Resetting the cluster cannot restore these, so they are saved only to detect changes."""
     topics: dict[str, list[MetadataRecord]]
     """Each topic's TopicRecord, followed by its partition and config records."""
     entries: dict[MetadataRecord, MetadataRecord]
-    """Maps each metadata record for a quota, ACL, credential, token or non-topic config to the record that undoes it."""
+    """The metadata records for quotas, ACLs, credentials, tokens and non-topic configs. Each one maps to the record that undoes it."""
 
 
 class Usage(NamedTuple):

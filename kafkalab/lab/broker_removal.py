@@ -109,7 +109,7 @@ class BrokerRemoval:
                 with self._admin.task(
                     translatable("Moving replicas off broker {broker_id}").format(broker_id=self._broker_id), self._request_s
                 ) as client:
-                    # Ignore topics that were deleted after the plan was computed.
+                    # Ignore topics that were deleted after the reassignment plan was computed.
                     reassign(client, moves, ignored=Errors.UNKNOWN_TOPIC_OR_PARTITION)
             if self._wait_for_levels(self._is_empty, min(REPLAN_S, seconds_left(self._deadline))):
                 return
@@ -128,8 +128,8 @@ class BrokerRemoval:
             translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id), self._request_s
         ) as client:
             ask_controller(client, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, done=Errors.BROKER_ID_NOT_REGISTERED)
-        # Wait until telemetry shows the broker as unregistered. No new replicas can be assigned to an unregistered broker, so the list of
-        # its partitions in telemetry is complete at that point.
+        # Wait until telemetry shows the broker as unregistered. From then on, no new replicas can be assigned to the broker, so telemetry
+        # has the complete list of its partitions.
         self._wait_for_levels(lambda levels: BrokerKey(self._broker_id) not in levels, REQUEST_S_MIN)
 
     @property

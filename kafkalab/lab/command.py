@@ -147,7 +147,7 @@ class Spoken:
 
     @property
     def link(self) -> str:
-        """Describe the network link between the command's ``a`` and ``b`` arguments. For a one-way fault, describe only that direction."""
+        """Describe the network link between endpoints ``a`` and ``b``: "between a and b", or "from a to b" for a one-way fault."""
         return (
             translatable("from {party} to {other_party}").format(party=self["a"], other_party=self["b"])
             if self["one_way"]
@@ -195,12 +195,12 @@ class Command:
 
     @property
     def title(self) -> str:
-        """The label that the UI shows for the command before its arguments are known."""
+        """The command's generic UI label, used when there are no arguments to show yet."""
         return self.marks.title
 
     @property
     def is_local_only(self) -> bool:
-        """Whether this command is local-only, meaning that the control API rejects it unless the API is bound to a loopback address."""
+        """If True, the control API accepts this command only when it listens on a loopback address."""
         return self.marks.is_local_only
 
     @property
@@ -210,7 +210,7 @@ class Command:
 
     @property
     def usage(self) -> str:
-        """The usage line of the text command."""
+        """The usage line that shows how to type this command."""
         shown = [parameter.usage for parameter in self.parameters if parameter.name != "timeout"]
         return " ".join([self.verb, *shown])
 
@@ -223,7 +223,7 @@ class Command:
         return Call(self, tuple(args), MappingProxyType(named))
 
     def read(self, words: Sequence[str]) -> Call:
-        """Parse the arguments of a text command into a call.
+        """Parse the arguments of a command that was entered as text, and return a :class:`Call`.
 
         :raises ValueError: if the arguments are invalid. The message includes the usage string and the first invalid token.
         """
@@ -302,7 +302,7 @@ class Call:
         return says(spoken)
 
     def execute(self, cluster: object) -> Any:
-        """Run the call on a cluster."""
+        """Run this command on the given cluster."""
         return getattr(cluster, self.name)(*self.args, **self.named)
 
 

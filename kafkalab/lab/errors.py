@@ -1,4 +1,4 @@
-"""Exceptions raised by the cluster host. Their messages are written for end users."""
+"""The exceptions that :class:`ClusterHost` raises. Their messages are written for end users."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ class InvalidArgument(HostError, ValueError):
 
 
 class RuleRejected(HostError, ValueError):
-    """Raised if a fault injection rule is invalid, or if an invalid command is applied to a held request. The message suggests the closest
-    valid value.
+    """Raised if a fault injection rule is invalid, or if a command is not valid for a request that a rule is holding. The message suggests
+    the closest valid value.
     """
 
 

@@ -1,4 +1,4 @@
-"""The cluster host, which manages the life cycle of one local cluster.
+"""Defines the host object, which manages the life cycle of one local cluster.
 
 The app, the CLI and :class:`kafkalab.Lab` all use the host. The commands for a running cluster are defined in
 :mod:`kafkalab.lab.commands.cluster`. Their effects can be observed through telemetry.
@@ -109,8 +109,8 @@ ACTIVE_CONTROLLER_WAIT_S: Final = 3.0
 SWITCH_INTERVAL_S: Final = 0.0001
 """How long a thread may hold the GIL while other threads are waiting.
 
-The application that embeds the cluster may have a CPU-bound thread. If so, a node has to wait this long to reacquire the GIL after every
-system call, so the interval must be short.
+If the application that embeds the cluster has a CPU-bound thread, a node waits this long to reacquire the GIL after every system call. The
+interval must therefore be short.
 """
 OWN_PROCESS_SWITCH_INTERVAL_S: Final = 0.002
 """The GIL switch interval to use when the process is dedicated to running nodes.
@@ -272,8 +272,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
     def _await_active_controller(self) -> None:
         """Wait briefly until a controller is active and has loaded the broker registrations.
 
-        The brokers are started after this wait. All nodes share the GIL, so brokers that load many logs would slow down the controller
-        election. A slow election also delays the expiry of killed brokers' sessions, because session timeouts do not start until a
+        The brokers start only after this wait, because all nodes share the GIL and loading many logs would slow down the controller
+        election. A slow election would also keep killed brokers' sessions alive for longer, because session timeouts do not start until a
         controller is elected.
         """
         with self._levels_until(time.monotonic() + ACTIVE_CONTROLLER_WAIT_S, kinds=(BrokerKey,)) as versions:
@@ -309,7 +309,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             with self._admin.task(translatable("Creating topic {topic!r}").format(topic=READY_TOPIC), seconds_left(deadline)) as client:
                 create_topic(client, READY_TOPIC, -1, -1, config, [brokers[:3]])
         except RequestRejected as e:
-            # The topic may already exist if an earlier run exited before deleting it.
+            # The topic may already exist if KafkaLab previously exited before deleting it.
             if e.error is not Errors.TOPIC_ALREADY_EXISTS:
                 raise
         try:
@@ -677,7 +677,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             runner.set_link_faults(self._links.of(node_id))
 
     def _wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
-        """Wait until the telemetry gauges meet a condition. Return False on timeout."""
+        """Wait until the current telemetry values meet a condition. Return False on timeout."""
         with self._levels_until(time.monotonic() + timeout) as versions:
             return any(settled(levels) for levels in versions)
 
@@ -886,7 +886,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
     def _levels_until(
         self, deadline: float, *, kinds: tuple[type[LevelKey], ...] | None = None
     ) -> Iterator[Iterator[Mapping[LevelKey, Level]]]:
-        """Yield the current telemetry gauges, and yield them again after each change. Stop when the deadline passes or the host closes.
+        """Yield the current telemetry gauges, and yield them again after each change. Stop when the deadline passes or the cluster is
+        closed.
 
         :param kinds: the gauge key types to include, or None for all types. Filtering avoids waking the caller for every partition
             change, which would slow down the nodes in a large cluster.
@@ -908,7 +909,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
                 remaining_s = seconds_left(deadline)
                 if remaining_s <= 0:
                     return
-                # Wake up periodically, because closing the host does not interrupt this wait.
+                # Use a short timeout, because this wait is not interrupted when the cluster shuts down.
                 reader.wait_changed(min(LEVELS_WAIT_S, remaining_s))
 
         try:
@@ -941,7 +942,9 @@ class ClusterHost(LocalCluster):
         return self._own_access()
 
     def restore_rules(self, rules: Iterable[Rule]) -> None:
-        """Restore validated fault rules from an earlier run. They are added in the disabled state, so they cannot affect any request."""
+        """Restore previously saved fault rules, which have already been validated. The rules start out disabled, so they cannot affect any
+        request.
+        """
         for rule in rules:
             self._rules.add(rule, is_on=False)
 

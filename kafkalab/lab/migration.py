@@ -64,7 +64,7 @@ class ClusterMigration:
     """Runs one cluster's migration from ZooKeeper to KRaft. Commands may be called from any thread, but are executed one at a time.
 
     :param planned: returns the current cluster layout.
-    :param adopt: applies a changed layout to the cluster host.
+    :param adopt: applies a changed layout to the running cluster.
     :param with_quorum: adds the KRaft controllers to the layout, saves it, and returns the new layout.
     """
 

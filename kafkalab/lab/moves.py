@@ -50,7 +50,7 @@ class ReplicaMoves:
         self._brokers: dict[int, Changes] = {}
         """For each throttled topic or broker, the config changes needed to remove the throttle."""
         self._restored: dict[str | int, tuple[float, Changes]] = {}
-        """Records when each topic's or broker's configs were last restored, as a (time, restored values) pair."""
+        """The time and values of the most recent config restore, keyed by topic or broker."""
         self._is_watched = False
 
     def start(self, client: KafkaClient, plan: Plan, bytes_per_second: int | None) -> None:
@@ -120,8 +120,8 @@ class ReplicaMoves:
             own = own_values(client, owner, names)
             present = {name: own.get(name) for name in names}
             is_hidden = None in own.values()
-            # Wait until the broker reports the values that were restored after the previous reassignment. Until then, it may still report
-            # the old throttle. That throttle would be mistaken for the original config and would never be removed.
+            # Wait until the broker reports the configs that were restored after the previous reassignment. Otherwise, that reassignment's
+            # throttle could be saved as the original config, and would then never be removed.
             if restored is None or (present == restored and not is_hidden) or time.monotonic() >= restored_at + STALE_S:
                 break
             client.pause(WAIT_INTERVAL_S)

@@ -134,7 +134,7 @@ class ClusterOptions:
         return EnsembleOptions(self.zookeeper, self.zookeeper_port, checked_host(CLIENT_ADDRESS, host))
 
     def check(self) -> ListenerPlans:
-        """Validate everything that does not depend on the data directory, and return the planned listeners.
+        """Validate every option that does not depend on the data directory. Return the listeners that the cluster will open.
 
         :raises HostError: if an option is invalid.
         :raises ConfigError: if the listener configs are invalid.

@@ -1,4 +1,4 @@
-"""Defines cluster queries. The methods of the cluster proxies and the JSON schemas are generated from these definitions.
+"""Defines cluster queries. These definitions are used to generate the JSON schemas and the methods of the cluster proxy classes.
 
 A query is a method of :class:`~kafkalab.lab.interface.ClusterInterface` decorated with :func:`query`. A query observes the cluster, whereas
 a command (:mod:`kafkalab.lab.command`) changes it. Queries have no menu entry or text command, and do not appear in recordings.

@@ -71,8 +71,8 @@ class ClusterReset:
         self._run_on_all_nodes(partial(restore, baseline, {topic for usage in usages for topic in usage.written}))
         if self.settle() != baseline:
             raise HostError(_NOT_SETTLED)
-        # Remove the group gauges. When a coordinator resigns, it leaves them in place for the next coordinator to update. After a reset,
-        # the groups no longer exist, so their gauges would remain stale forever.
+        # Clear the group telemetry. A coordinator that resigns leaves it in place for the next coordinator to update. After a reset, the
+        # groups no longer exist, so their telemetry would stay stale forever.
         coordinator_keys = key_classes(Lifetime.COORDINATOR)
         self._hub.forget(key for key in self._hub.levels() if type(key) in coordinator_keys)
         cluster.clear_applications()

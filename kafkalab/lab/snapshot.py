@@ -33,7 +33,7 @@ from kafkalab.engine.telemetry.zookeeper import EnsembleKey, ZkBrokerKey
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeSnapshot(ByFields):
-    """A node's state according to the cluster host. For a broker, this also includes its state according to the controller."""
+    """A node's state, as tracked by KafkaLab's node supervisor. For a broker, this also includes the state that the controller reports."""
 
     node_id: int
     roles: frozenset[str]
@@ -175,7 +175,7 @@ class ClusterSnapshot(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeFacts(ByFields):
-    """The node state that the cluster host tracks itself, independently of telemetry."""
+    """The node state that KafkaLab tracks directly rather than through telemetry."""
 
     node_id: int
     roles: frozenset[str]
@@ -183,13 +183,13 @@ class NodeFacts(ByFields):
     address: str
     pid: int | None
     failure: str | None
-    old_broker_epoch: int = -1  # the broker epoch from a previous run
+    old_broker_epoch: int = -1  # the broker epoch before the broker was last restarted
 
 
 def build_snapshot(
     *, cluster_id: str, bootstrap_servers: str, nodes: Iterable[NodeFacts], levels: Mapping[LevelKey, Level]
 ) -> ClusterSnapshot:
-    """Build a cluster snapshot from the telemetry gauges and the node states that the cluster host tracks."""
+    """Build a cluster snapshot from the latest telemetry values and the node states."""
     view = LevelView(levels)
     states = {key.node_id: member.state for key, member in view.of(QuorumKey).items()}
     states.update({key.node_id: server.state for key, server in view.of(EnsembleKey).items()})
@@ -234,7 +234,7 @@ def _quorum_leader(view: LevelView) -> tuple[int, int]:
         if value.epoch >= epoch:
             if value.epoch > epoch:
                 leader_id, epoch = -1, value.epoch
-            # Trust only the leader's own report, because other nodes may still report a dead node as the leader.
+            # Take the leader from the leader's own telemetry, because other nodes may still believe that a dead node is the leader.
             if value.state == "leader":
                 leader_id = key.node_id
     return leader_id, epoch
@@ -336,7 +336,7 @@ def _groups(view: LevelView) -> dict[str, GroupSnapshot]:
 
 
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
-    """Return the keys of the gauges to remove when the given node exits."""
+    """Return the telemetry keys to remove when the given node exits."""
     classes = key_classes(Lifetime.NODE)
     node_keys: list[Any] = [key for key in keys if type(key) in classes]
     return [key for key in node_keys if key.node_id == node_id]

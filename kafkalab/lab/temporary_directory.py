@@ -43,7 +43,7 @@ class OwnedTemporaryDirectory:
             raise
 
     def close(self) -> None:
-        """Remove the directory. Anything that cannot be removed now is cleaned up by a later run."""
+        """Remove the directory. Anything that cannot be removed now is cleaned up by a later KafkaLab process."""
         try:
             with suppress(OSError):
                 _remove(self.path, self._lock)

@@ -64,12 +64,12 @@ class LessonEntry:
 
     @property
     def key(self) -> str:
-        """The lesson's key in the progress file."""
+        """The key under which the learner's progress in this lesson is saved."""
         return self.id if self.part else str(self.path.resolve())
 
     @property
     def intro(self) -> str:
-        """The first paragraph, as plain text."""
+        """The lesson's first paragraph, as plain text."""
         try:
             return "".join(span.text for span in read_spans(self.first_paragraph))
         except ValueError:

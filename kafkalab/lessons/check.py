@@ -20,12 +20,12 @@ from kafkalab.lessons.view import LessonView, Phase
 from kafkalab.simulator.scenarios.stage import Violated
 
 UNDONE_S: Final = 0.3
-"""How long the lesson checker waits before it performs a step. The wait verifies that the step does not complete on its own. The step's
-``steady`` time is added to this value.
+"""How long the lesson checker waits before performing a step, to verify that the step does not complete on its own. The step's ``steady``
+duration is added to this value.
 """
 REJECTED_S: Final = 1.5
-"""How long the checker keeps monitoring a step after the step has rejected a wrong solution and explained why. The step's ``steady``
-duration is added to this time. The check fails if the step completes during this period.
+"""After a lesson step rejects a wrong solution, the checker waits this long, plus the step's ``steady`` duration. The check fails if the
+step is marked as complete during that time.
 """
 
 OnChange = Callable[[LessonView], None]
@@ -64,8 +64,8 @@ def _verify_irreversible(
 
 
 def _verify_alternatives(lesson: Lesson, number: int, stage: LessonStage, on_change: OnChange, ending: threading.Event) -> None:
-    """Check that the lesson can be completed with alternative solutions. Each step uses its alternative at index ``number``, if that
-    alternative exists.
+    """Check that the lesson can be completed with alternative solutions. For each step, use ``alternatives[number]`` if it exists, and the
+    standard solution otherwise.
     """
     steps = tuple(replace(step, do=step.alternatives[number]) if number < len(step.alternatives) else step for step in lesson.steps)
     with _reported_as(f"with 'also:' number {number + 1}"), _playing(replace(lesson, steps=steps), stage, on_change, ending) as play:
@@ -109,8 +109,8 @@ def _verify_step(play: LessonPlay, ending: threading.Event) -> None:
     wrong_solutions = [wrong for wrong in step.wrong_solutions if not wrong.needs_restart]
     for wrong in wrong_solutions:
         _verify_rejected(play, wrong, ending)
-    # Ignore warnings that are already visible, because the last wrong solution may have caused them. If that solution has no undo commands,
-    # its warnings remain until the correct solution takes effect.
+    # Ignore warnings that are already visible, because they may have been caused by the incorrect solution that was just tested. If that
+    # solution has no undo commands, its warnings remain until the correct solution takes effect.
     with _collect_warnings(play, alarms, ignored=_warnings(play) if wrong_solutions else ()):
         _apply_solution(play, ending)
     _verify_solved(play)
@@ -206,8 +206,8 @@ def _warnings(play: LessonPlay) -> list[Surprise]:
 
 @contextmanager
 def _collect_warnings(play: LessonPlay, alarms: list[str], ignored: Sequence[Surprise] = ()) -> Iterator[None]:
-    """Collect the warnings that a learner would see, by checking for them each time the cluster state is read. Temporary warnings between
-    two commands count too, because a learner enters commands one at a time.
+    """Collect the warnings that a learner would see. The check runs each time the cluster state is read, so it also catches warnings that
+    appear only between two commands. A learner would see those too, because they enter one command at a time.
     """
 
     def collect() -> None:

@@ -1,4 +1,4 @@
-"""Translates client commands into Kafka CLI commands and confluent-kafka Python code."""
+"""Translates a lesson's producer and consumer commands into Kafka CLI commands and confluent-kafka Python code."""
 
 from __future__ import annotations
 
@@ -20,7 +20,9 @@ loop.
 """
 ENDLESS_COUNT: Final = 1_000
 _ALWAYS_SHOWN: Final = ("client.id", "group.id", "auto.offset.reset", "partitioner", "enable.idempotence")
-"""The configs that generated code always sets explicitly, because librdkafka and the built-in clients have different defaults for them."""
+"""The configs that are always set explicitly in generated code, because their defaults differ between librdkafka and the built-in
+clients.
+"""
 _JAVA_NAMES: Final = {
     "fetch.wait.max.ms": "fetch.max.wait.ms",
     "max.in.flight": "max.in.flight.requests.per.connection",

@@ -20,7 +20,7 @@ SIGNS: Final = ("=", "!=", *_ORDERINGS, "has", "lacks")
 
 @dataclass(frozen=True, slots=True)
 class LessonComparison:
-    """Compares a reading (a value read from the cluster) with another value."""
+    """Compares a value read from the cluster with another value."""
 
     reading: LessonReading
     sign: str

@@ -1,5 +1,5 @@
-"""Generates Kafka CLI commands and Python code that perform the same action as a lesson step. The generated code is used unless the lesson
-file provides its own examples.
+"""Generates Kafka CLI commands and Python code that perform the same action as a lesson step. The generated code is shown only if the
+lesson file does not provide its own examples.
 """
 
 from __future__ import annotations
@@ -34,8 +34,8 @@ def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[st
                 python.append(call.python)
             else:
                 code = ClientCode() if call.name in FILE_ORDERS else client_code(call, situation.now)
-                # Show the original lesson command as well, because the CLI tool may not be enough to complete the step. The step may check
-                # a built-in client's state, which the tool does not change.
+                # Show the lesson's own command as well as the CLI equivalent. Some steps check the state of a built-in client, so they
+                # cannot be completed with the CLI tool.
                 tools += [code.tools] if call.name == "write" and code.tools else [comment, code.tools]
                 python.append(code.python or comment)
     except ValueError:

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 CLIENT_ID: Final = "kafkalab-window-lesson"
 KEPT_MAX: Final = 50_000
-"""The maximum number of events or requests that a journal keeps. Dropping old items does not change counts that have already been
+"""The maximum number of events or requests that a :class:`Journal` keeps. Dropping old items does not change counts that have already been
 computed.
 """
 ANSWER_AGE_MAX_S: Final = 0.5
@@ -56,7 +56,7 @@ class Journal(Generic[T]):
             self._dropped += extra
 
     def until(self, end: int) -> list[T]:
-        """The first ``end`` items, excluding any that were dropped."""
+        """Return the items with an index below ``end`` that are still retained."""
         return self._items[: max(0, end - self._dropped)]
 
     def count(self, key: Hashable, test: Callable[[T], object], end: int) -> int:
@@ -98,7 +98,7 @@ class Facts:
 
     @property
     def view(self) -> LevelView:
-        """A typed view of the snapshot's telemetry gauges (``levels``)."""
+        """Provides typed access to the telemetry values in ``levels``."""
         return LevelView(self.levels)
 
 

@@ -1,4 +1,4 @@
-"""Checks lesson commands that run Java processes against an allowlist. This prevents a lesson from triggering downloads and from specifying
+"""Uses an allowlist to restrict the lesson commands that run Java processes. This prevents a lesson from triggering downloads or specifying
 its own directories, addresses or code.
 """
 
@@ -43,7 +43,7 @@ _SETTINGS: Final = {
 
 
 def check_java_order(order: Call) -> None:
-    """Check a Java command against the allowlist. Other commands are ignored.
+    """Check a lesson's Java-related command against the allowlist. Other commands are ignored.
 
     :raises ValueError: for an argument or config that lessons may not use.
     """

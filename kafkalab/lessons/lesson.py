@@ -26,7 +26,7 @@ Draft = tuple[DraftParagraph, ...]
 
 
 def fill(draft: Draft, situation: Situation) -> Text:
-    """Return the lesson text with its placeholders replaced by values from the current lesson run."""
+    """Return the lesson text with its placeholders replaced by values from the running lesson."""
     return tuple(
         Paragraph(tuple(span._replace(text=phrase.fill(situation, ", ")) for span, phrase in paragraph.spans), paragraph.is_item)
         for paragraph in draft
@@ -49,13 +49,13 @@ class Surprise(NamedTuple):
 
 
 class WrongSolution(NamedTuple):
-    """A plausible but wrong solution to a lesson step. The step must reject it and explain why."""
+    """A plausible but wrong solution to a lesson step. If the learner tries it, the lesson must reject it and explain why."""
 
     line: int
     orders: tuple[LessonOrder, ...]
     undo: tuple[LessonOrder, ...] = ()
     needs_restart: bool = False
-    """Whether the learner has to restart the lesson because this attempt cannot be undone."""
+    """Whether this attempt at the step cannot be undone, so that the learner has to restart the lesson."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +89,7 @@ class LessonStep:
     tools: Phrase | None
     python: Phrase | None
     failure_reasons: tuple[Surprise, ...] = ()
-    """Messages that explain why the step is not complete. Each message has a condition that determines when to show it. If the step's test
+    """Messages that explain why a lesson step is not complete. Each message has a condition that determines when to show it. If the step
     fails and no message applies, the generic ``failure`` text is shown.
     """
     wrong_solutions: tuple[WrongSolution, ...] = ()

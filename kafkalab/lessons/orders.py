@@ -27,7 +27,7 @@ _NAME: Final = re.compile(r"[a-z][a-z0-9_-]*")
 
 @dataclass(frozen=True, slots=True)
 class CommandOrder:
-    """A cluster or client command."""
+    """A lesson command that acts on the cluster or on a client."""
 
     words: tuple[Phrase, ...]
     may_fail: bool
@@ -37,14 +37,14 @@ class CommandOrder:
     on_zookeeper: bool = False
 
     def call(self, situation: Situation) -> Call:
-        """Build the call, substituting values from the current lesson run.
+        """Build the :class:`Call`, replacing placeholders with their current values.
 
         :raises ValueError: if a value is invalid, for example if ``none`` is given where a node is required.
         """
         return _read_call([word.fill(situation) for word in self.words], checks_values=True, on_zookeeper=self.on_zookeeper)
 
     def text(self, situation: Situation) -> str:
-        """Return the command text, substituting values from the current lesson run."""
+        """Return the command text, with its placeholders replaced by their current values."""
         return shlex.join(word.fill(situation) for word in self.words)
 
 
@@ -54,7 +54,9 @@ class WaitOrder:
 
     condition: Condition
     at_most_s: float | None
-    """The maximum time to wait before moving on to the next command. If None, the condition is mandatory, and a timeout is an error."""
+    """How long to wait for the condition before moving on to the next command. If None, the condition must be met, and timing out is an
+    error.
+    """
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +111,7 @@ def read_order(line: str, names: set[str], *, on_zookeeper: bool = False) -> Les
 def read_seconds(word: str) -> float:
     """Parse a duration in seconds.
 
-    :raises ValueError: if the word is not a valid number of seconds.
+    :raises ValueError: if the argument is not a valid number of seconds.
     """
     if not re.fullmatch(r"[0-9]{1,3}(\.[0-9]{1,3})?", word) or not 0 < float(word) <= SECONDS_MAX:
         raise ValueError(
@@ -119,7 +121,7 @@ def read_seconds(word: str) -> float:
 
 
 def _read_call(words: Sequence[str], *, checks_values: bool, on_zookeeper: bool) -> Call:
-    """Parse a tokenized lesson command into a call.
+    """Parse the tokens of a lesson command into a :class:`Call`.
 
     :param checks_values: whether to validate the values. Pass False if some of them are placeholders.
     """

@@ -38,8 +38,8 @@ EXPECT_TIMEOUT_S: Final = 8.0
 later.
 """
 REPLAY_LEAD_S: Final = 4.0
-"""When the learner performs a step manually, the replay covers this many seconds before the step's completion. The step's countdown and
-``steady`` durations are added to this time.
+"""If the learner performed a step manually, its replay starts this many seconds before the step was completed. The step's countdown and
+``steady`` durations are added to this lead time.
 """
 _OPEN: Final = (Phase.ASKING, Phase.WORKING)
 
@@ -54,7 +54,7 @@ def first_view(lesson: Lesson) -> LessonView:
 
 
 class LessonPlay:
-    """One run of a lesson. Calls that do not apply to the current phase are ignored.
+    """Runs a lesson once, from start to finish. Method calls that are not valid in the lesson's current phase are ignored.
 
     Every method raises :class:`HostError` if the cluster is no longer available or one of the lesson's own commands fails. Once ``ending``
     is set, every method raises :class:`LessonEnded`.
@@ -76,11 +76,11 @@ class LessonPlay:
         self._remembered: dict[str, Value] = {}
         self._now = self._since = self._observer.look()
         self._steady: deque[Facts] = deque()
-        """The most recent unbroken series of cluster snapshots that satisfy the step's ``until`` condition. The queue keeps just enough
-        snapshots to span the step's ``steady`` time.
+        """The latest consecutive cluster snapshots that all satisfy the step's ``until`` condition. Only enough snapshots are kept to cover
+        the duration in the step's ``steady`` setting.
         """
         self._countdown: Countdown | None = None
-        """The step's countdown, if it is waiting to be started."""
+        """The current step's countdown timer, if it has not started yet."""
         self._action_at_ms = 0.0
         self._is_manual_action = False
         """Whether the learner performs the step's action manually. If so, the exact time of the action is unknown."""
@@ -111,7 +111,7 @@ class LessonPlay:
         self._begin(0)
 
     def poll(self) -> None:
-        """Read the cluster state, and complete the step if its conditions hold."""
+        """Read the cluster state, and complete the lesson step if its conditions are met."""
         if self.view.phase is Phase.WORKING and self.view.step.is_done:
             self.next()
         elif self.view.phase in _OPEN:
@@ -124,14 +124,14 @@ class LessonPlay:
                 self._show_step(failure=() if reason is None else fill(reason.text, self.situation))
             is_held_back = (self.view.phase is Phase.ASKING and not self.step.do) or (self._lesson.is_mystery and surprise is not None)
             if is_held_back:
-                # The step is currently not allowed to complete, for example because the learner took a forbidden shortcut. Discard the
-                # progress so far, so that it does not count after the shortcut is undone.
+                # The step must not complete yet, for example because the learner made a change that the lesson forbids. Discard the
+                # progress so far, so that it does not count once that change is undone.
                 self._steady.clear()
             elif not self.step.test and self._is_met():
                 self._finish()
 
     def answer(self, choice: int) -> None:
-        """Record the learner's answer to the step's prediction question. If the step has a button, also run that button's action."""
+        """Record the outcome that the learner predicted for this step. If the step has a button, also run that button's action."""
         if self.view.phase is not Phase.ASKING or choice not in range(len(self.step.choices)):
             return
         self._show_step(chosen=choice, phase=Phase.WORKING, can_do=bool(self.step.do))
@@ -217,11 +217,11 @@ class LessonPlay:
         )
 
     def failure_reason(self) -> Surprise | None:
-        """Return the first of the step's ``failed`` conditions that is met, or None."""
+        """Return the first ``failed`` condition that is met in this lesson step, or None."""
         return next((reason for reason in self.step.failure_reasons if reason.condition.holds(self.situation)), None)
 
     def unmet(self, conditions: Sequence[Condition]) -> list[Condition]:
-        """The conditions that do not hold."""
+        """Return the conditions that are not met."""
         return [condition for condition in conditions if not condition.holds(self.situation)]
 
     def _is_met(self) -> bool:
@@ -248,8 +248,8 @@ class LessonPlay:
         self._is_manual_action = bool(step.do)
         if step.has_actions:
             self._since, self._action_at_ms = self._now, time.time() * 1000
-        # If a step has a button, the countdown normally starts when the button is clicked. However, if a condition triggers the countdown,
-        # set the countdown up now. The learner may satisfy the condition without clicking the button.
+        # A step with a button normally starts its countdown on the click. If the countdown starts on a condition instead, set it up now,
+        # because the learner may satisfy the condition without clicking.
         if step.countdown is not None and not step.test and (not step.button or step.countdown.after is not None):
             self._countdown = step.countdown
         if step.prepare:

@@ -61,7 +61,7 @@ _NEEDS: Final = (
     ("form", "do"),
     ("Button", "do"),
 )
-"""Dependencies within a lesson step, as pairs of keys or labels. If a step uses the first item in a pair, it must also use the second."""
+"""Pairs of lesson file keywords. A step that uses the first keyword in a pair must also use the second."""
 _EXCLUDES: Final = (("test", "Question"), ("test", "steady"))
 _LIKE_A_LABEL: Final = re.compile(r"([A-Za-z]+):")
 _UP_TO_SEMICOLON: Final = re.compile(r"""(?:'[^']*'|"[^"]*"|[^;])+""")
@@ -283,7 +283,7 @@ class SectionReader:
         return next(iter(self.values(key, read)), default)
 
     def options(self) -> ClusterOptions:
-        """The cluster options specified in the header."""
+        """The cluster options specified in the lesson file's header."""
         brokers = self.value("brokers", lambda text: _read_count(text, NODES_MAX), 1)
         is_combined = self.value("combined", _read_bool, False)
         options = ClusterOptions(
@@ -358,8 +358,8 @@ class SectionReader:
         raise ValueError(translatable("Expected syntax: {usage}").format(usage="form: COMMAND [KEY=VALUE…]"))
 
     def _command_sequence(self, text: str) -> tuple[LessonOrder, ...]:
-        # Only the lesson checker runs these commands, so any names that they define with ``remember`` must not be visible to the rest of
-        # the lesson. Parse them with a copy of the set of names.
+        # These commands run only when the lesson is being tested, so the rest of the lesson must not see any names that they define with
+        # ``remember``. Give the parser a copy of the defined names.
         names = set(self._names)
         return tuple(
             read_order(part.strip(), names, on_zookeeper=self._on_zookeeper) for part in _UP_TO_SEMICOLON.findall(text) if part.strip()

@@ -1,7 +1,7 @@
-"""Parses and evaluates readings, which are expressions such as ``leader orders-0`` that read a value from the cluster. Lesson text can
-embed readings in braces.
+"""Parses and evaluates expressions that read a value from the cluster, such as ``leader orders-0``. Lesson text can embed these expressions
+in braces.
 
-Values are substituted after word splitting and Markdown parsing, so a value cannot inject commands or markup.
+Values are substituted after commands are tokenized and Markdown is parsed, so a value cannot inject commands or markup.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _MARK: Final = re.compile("\ue000([0-9]+)\ue001")
 _NUMBER: Final = re.compile(r"-?[0-9]{1,19}(\.[0-9]{1,9})?")
 
 Names = Collection[str]
-"""The names that are in scope on a line of a lesson, i.e. those defined by earlier ``remember`` commands."""
+"""The variable names that a line of a lesson file can use. They are defined by earlier ``remember`` commands."""
 
 
 class Situation(NamedTuple):
@@ -35,7 +35,7 @@ class Situation(NamedTuple):
 
     now: Facts
     since: Facts
-    """The baseline snapshot from which the ``new`` keyword measures increases."""
+    """An earlier snapshot of the cluster. In a lesson, the ``new`` keyword gives the increase since this snapshot."""
     remembered: Mapping[str, Value]
     missing: list[str] | None = None
     """If set, any placeholder that has no value is added to this collection."""
@@ -57,7 +57,7 @@ def as_text(value: Value) -> str:
 
 @dataclass(frozen=True, slots=True)
 class LessonReading:
-    """An expression that reads a value: either a quantity with its arguments, or a name defined by ``remember``."""
+    """An expression that reads a value. It names either a cluster property with its arguments, or a variable defined by ``remember``."""
 
     name: str
     arguments: tuple[Phrase, ...] = ()
@@ -65,7 +65,9 @@ class LessonReading:
     is_remembered: bool = False
 
     def take(self, situation: Situation) -> Value:
-        """Evaluate the expression. If it starts with ``new``, return how much the value has increased since the baseline snapshot."""
+        """Evaluate the expression. If the expression starts with the keyword ``new``, return how much its value has increased since the
+        baseline snapshot.
+        """
         if self.is_remembered:
             return situation.remembered.get(self.name)
         quantity = QUANTITIES[self.name]
@@ -115,8 +117,8 @@ class Phrase:
 
 
 class MarkedText:
-    """Lesson text in which each placeholder has been replaced with a marker. The markers stay intact when the text is split into words or
-    parsed as Markdown.
+    """Lesson text in which each placeholder has been replaced with a marker. The markers stay intact when the text is tokenized or parsed
+    as Markdown.
 
     :param is_code: if True, text in braces is a placeholder only if it starts with a known name. Other braces are kept as literal code.
     :raises ValueError: if a placeholder is invalid.
@@ -140,9 +142,9 @@ class MarkedText:
 
 
 def read_words(text: str, names: Names, *, has_quotes: bool = False) -> list[Phrase]:
-    """Split a line into words.
+    """Split a line into tokens.
 
-    :param has_quotes: whether quotes group words, as in a shell.
+    :param has_quotes: whether quoted text forms a single token, as in a shell.
     :raises ValueError: if a placeholder is invalid or a quote is not closed.
     """
     marked = MarkedText(text, names)
@@ -154,8 +156,8 @@ def read_words(text: str, names: Names, *, has_quotes: bool = False) -> list[Phr
 
 
 def read_reading(words: Sequence[Phrase], names: Names) -> LessonReading:
-    """Parse an expression that reads a value. It can be ``[new] QUANTITY ARGUMENTS``, a name defined by ``remember``, or a single
-    placeholder in braces.
+    """Parse a lesson expression that evaluates to a value. It can be ``[new] QUANTITY ARGUMENTS``, a name defined by ``remember``, or a
+    single placeholder in braces.
 
     :raises ValueError: if the expression is invalid. The message suggests the closest match or shows the expected usage.
     """

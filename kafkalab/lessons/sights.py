@@ -38,7 +38,7 @@ CONTROLS: Final[Mapping[str, str]] = {
 ALL_CONTROLS: Final = ("all",)
 _UNKNOWN_CONTROL: Final = translatable("Unknown control '{name}'. Did you mean {nearest}?")
 _NUMBER: Final = r"[0-9]{1,9}|\{[^{}]+\}"
-"""Matches a number, or a placeholder in braces for a number that is known only at run time."""
+"""Matches a number, or a placeholder in braces that is replaced with a number at run time."""
 _FORMS: Final = {"ID": _NUMBER, "PARTITION": f"{_NUMBER}|all"}
 
 
@@ -51,7 +51,7 @@ def check_page(text: str) -> None:
 
 
 def check_control(text: str) -> None:
-    """Validate a control name and its arguments.
+    """Validate the name and arguments with which a lesson refers to a UI control.
 
     :raises ValueError: if the name or arguments are invalid. The message suggests the closest match or shows the expected syntax.
     """
@@ -61,7 +61,7 @@ def check_control(text: str) -> None:
 
 
 def read_controls(text: str) -> tuple[str, ...]:
-    """Parse the value of a ``controls`` key: ``all``, ``none``, or control names without arguments.
+    """Parse the value of a lesson's ``controls`` key. The value is ``all``, ``none``, or a list of UI control names without arguments.
 
     :raises ValueError: if a name is unknown.
     """

@@ -1,5 +1,5 @@
-"""Detects curly quotes and other typographic characters inserted by word processors. A command that contains them looks correct but has a
-different meaning.
+"""Detects curly quotes and other typographic characters inserted by word processors. A command that contains these characters looks
+correct, but is parsed differently.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ T = TypeVar("T")
 def check_quotes(order: str) -> None:
     """Check a command for curly quotes.
 
-    :raises ValueError: if a word starts with a curly quote. The parser would treat that quote as part of the word.
+    :raises ValueError: if an argument starts with a curly quote. The parser would treat that quote as part of the argument.
     """
     if found := _OPENING_QUOTE.search(_QUOTED.sub("_", order)):
         raise _typographic_error(found[1])

@@ -25,7 +25,7 @@ class Phase(Enum):
 
 
 class FormField(NamedTuple):
-    """An input field for one editable command argument in a step's form."""
+    """An input field that lets the learner edit one argument of a lesson step's command."""
 
     name: str
     value: str
@@ -34,8 +34,8 @@ class FormField(NamedTuple):
 
 
 class FormView(NamedTuple):
-    """The display state of a step's input form. A form can cover several commands. This class holds the first command and the editable
-    fields of all the commands.
+    """The display state of a lesson step's input form. If the form covers several commands, this holds the first command and the editable
+    fields of all of them.
     """
 
     command: Call
@@ -57,8 +57,8 @@ class StepView:
     controls: tuple[str, ...] = ALL_CONTROLS
     """The UI controls to show on the step's page, in addition to the control named by the step's ``point`` key."""
     prefill: Call | None = None
-    """The command whose arguments are used to prefill a dialog. The dialog is opened by the UI control named in the step's ``point`` key.
-    None if the learner must complete the step without help.
+    """The command whose arguments prefill the step's dialog, or None if the learner must complete the step without help. The step's
+    ``point`` key names the UI control that opens the dialog.
     """
     form: FormView | None = None
     hints: tuple[Text, ...] = ()
@@ -66,7 +66,7 @@ class StepView:
     choices: tuple[Text, ...] = ()
     chosen: int | None = None
     right: int | None = None
-    """The index of the correct choice, set once the step is complete. None if the step did not have the expected outcome."""
+    """The index of the correct answer, set once the step is complete. None if the step did not have the expected outcome."""
     button: str = ""
     can_do: bool = False
     can_test: bool = False
@@ -81,9 +81,7 @@ class StepView:
     tools: str = ""
     python: str = ""
     replay: tuple[float, float] | None = None
-    """The period that the learner can replay, in wall clock time. It starts when the step's action is performed and ends when the step is
-    completed.
-    """
+    """The wall-clock interval that the learner can replay. It runs from the lesson step's action to the step's completion."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

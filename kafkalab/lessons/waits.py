@@ -14,7 +14,7 @@ from kafkalab.lessons.lesson import Lesson, LessonStep
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, WaitOrder
 
 PATIENCE_S: Final = 8
-"""A step must show a countdown if it makes the learner wait longer than this."""
+"""A lesson step must show a countdown if it makes the learner wait longer than this."""
 _SESSIONS: Final = ("broker.session.timeout.ms", "zookeeper.session.timeout.ms")
 _SILENT_ENDS: Final = ("kill", "pause", "power-loss")
 _AFTER_FENCING: Final = ("fenced", "leader", "leader-epoch", "leader-share", "isr", "isr-size", "under-replicated")
@@ -22,8 +22,8 @@ _AFTER_EVICTION: Final = ("members", "idle-members", "generation", "group-state"
 
 
 def silent_waits(lesson: Lesson) -> list[str]:
-    """Find the steps that need a countdown but do not have one. Return a message for each such step, giving its line number and the
-    reason.
+    """Find the lesson steps that make the learner wait without showing a countdown. Return a message for each step, with its line number
+    and the reason.
     """
     return [
         f"step {step.id} (line {step.line}): {reason}, so it needs 'countdown:' and 'Wait:'"

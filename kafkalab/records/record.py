@@ -70,8 +70,8 @@ Progress = Callable[[int, int], None]
 
 
 OnWait = Callable[[str], None]
-"""A callback that is told why an operation is waiting, for example because a quota was exceeded. It is called with an empty string when the
-wait is over.
+"""A callback that reports why an operation is delayed (for example, because a quota was exceeded). It is called with an empty string when
+the delay is over.
 """
 
 

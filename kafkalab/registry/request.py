@@ -78,7 +78,7 @@ class Request:
 
     @property
     def content(self) -> Content:
-        """The schema in the body."""
+        """The schema in the request body."""
         if not isinstance(self.json.get("schema"), str):
             raise invalid_schema("The field 'schema' must be a string. Encode an Avro or JSON schema as a JSON string.")
         given = {name: value for name, value in self.json.items() if value != {}}

@@ -71,7 +71,7 @@ def set_mode(store: Store, subject: str | None, mode: str, *, force: bool) -> No
 
 
 def delete_mode(store: Store, subject: str | None) -> str:
-    """Remove a mode, and return its previous value."""
+    """Delete a subject's mode or the global mode, and return the previous value."""
     with store.change() as (state, entries):
         if subject is not None and subject not in state.modes:
             raise RegistryError(Code.SUBJECT_NOT_FOUND, f"Subject '{subject}' does not have its own mode.")

@@ -73,7 +73,7 @@ class State:
         return self._indexed("guid", guid)
 
     def with_digest(self, digest: str) -> list[Version]:
-        """Return the versions that have this content, including soft-deleted versions."""
+        """Return the schema versions that have the given content digest, including soft-deleted versions."""
         return self._indexed("digest", digest)
 
     def referrers(self, target: Version, *, deleted: bool = False) -> list[Version]:

@@ -82,7 +82,7 @@ def register(store: Store, subject: str, given: Content, *, normalize: bool, sch
 
 
 def look_up(state: State, subject: str, given: Content, *, normalize: bool, deleted: bool) -> Version:
-    """Return the newest version of a subject that has this schema."""
+    """Return the subject's newest version that matches this schema."""
     candidates = state.require_versions(subject, deleted=deleted)
     version = _find(state, candidates, canonicalize(state, given, normalize=normalize), normalize=normalize)
     if version is None:

@@ -27,7 +27,7 @@ HOUSEKEEPING: Final[Mapping[str, str]] = {"log.cleaner.backoff.ms": "1000", "log
 
 @dataclass(frozen=True, slots=True)
 class ExtraTopic:
-    """An additional simulation topic that is allowed to lose records."""
+    """An additional topic in the simulation, for which record loss is not treated as a failure."""
 
     name: str
     config: Mapping[str, str]
@@ -39,7 +39,7 @@ class ExtraTopic:
 
 
 def extra_topics(rng: Random, kinds: tuple[str, ...]) -> list[ExtraTopic]:
-    """Choose the additional topics for a simulation run. Topics that the run's faults need are always included. The other topics are chosen
+    """Choose the additional topics for a simulation. Topics that are needed for the planned faults are always included. The rest are chosen
     at random.
     """
     small = {"internal.segment.bytes": rng.choice(("2000", "8000")), "segment.ms": "4000", "file.delete.delay.ms": "1000"}
@@ -79,7 +79,8 @@ def start_clients(world: SimWorld, topic: ExtraTopic, history: History) -> Extra
         history,
         topic.partitions,
         rate=RATE,
-        # Disable idempotence on the topic with unclean elections, because a log that loses records also loses producer state.
+        # Disable idempotence when producing to the topic that allows unclean elections, because a log that loses records also loses
+        # producer state.
         is_idempotent=topic.name != UNCLEAN,
         keys=KEYS if topic.name == COMPACTED else 0,
     )

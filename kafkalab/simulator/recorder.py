@@ -32,7 +32,7 @@ class WorldRecorder(Recorder):
         super().poll()
 
     def catch_up(self) -> None:
-        """Record the current state, including gauges that the nodes have not reported yet."""
+        """Record the current state, including telemetry that the nodes have not sent yet."""
         for node in self._world.nodes.values():
             node.flush_telemetry()
         self.poll()

@@ -65,7 +65,7 @@ READ_WITHIN_MS: Final = 60_000.0
 
 @dataclass(frozen=True, slots=True)
 class RunSettings:
-    """The settings of a run. Two runs with the same seed and settings are identical."""
+    """The settings for a simulation. The same seed and settings always produce an identical simulation."""
 
     minutes: float = 5.0
     """How long the workload runs, in minutes of virtual time."""
@@ -87,12 +87,12 @@ class RunSettings:
     kinds: tuple[str, ...] = ()
     """The kinds of faults to inject. By default, they are chosen at random, based on the seed."""
     config: Mapping[str, str] = field(default_factory=dict)
-    """Broker configs that override the run's randomly chosen values."""
+    """Broker configs that override the values that the simulation chooses at random."""
     varies_config: bool = True
     """Whether broker configs are randomized based on the seed."""
     is_wide: bool = False
-    """Whether this is an extended (``--wide``) run. Such a run adds the faults in :data:`WIDE_KINDS` and group members that commit late. It
-    also adds topics that use compaction, short retention or unclean leader election.
+    """Whether this is an extended (``--wide``) simulation. This mode enables the faults in :data:`WIDE_KINDS`, and adds group members that
+    commit late. It also adds topics that use compaction, short retention or unclean leader election.
     """
     zookeeper: int = 0
     """The number of ZooKeeper servers. If nonzero, the cluster uses ZooKeeper instead of KRaft controllers."""
@@ -104,7 +104,7 @@ class RunSettings:
 
 @dataclass(slots=True)
 class RunOutcomes:
-    """The result of a run."""
+    """The result of one simulation."""
 
     seed: int
     failure: SimulationFailed | None = None
@@ -137,12 +137,12 @@ class RunOutcomes:
 
     @property
     def is_right(self) -> bool:
-        """Whether the run had no failure and no anomaly."""
+        """Whether the simulation finished without failures or anomalies."""
         return self.failure is None and not self.anomalies
 
     @property
     def verdict(self) -> str:
-        """The kind of failure, or the kind of the most severe anomaly. Empty if the run passed."""
+        """The kind of failure or, if there was none, the kind of the most severe anomaly. Empty if the simulation passed."""
         if self.failure is not None:
             return self.failure.kind
         return self.anomalies[0].kind if self.anomalies else ""
@@ -156,8 +156,8 @@ class RunOutcomes:
 
 
 def settings_of_seed(rng: Random) -> dict[str, str]:
-    """Choose the node configs for a run. Most are Kafka's defaults, but some runs use values that make timeouts, snapshots and elections
-    more frequent.
+    """Choose the node configs for a simulation. Most are Kafka's defaults, but some seeds get values that make timeouts, snapshots and
+    elections more frequent.
     """
     config = dict(BASE_CONFIG)
     if rng.random() < 0.6:
@@ -391,8 +391,8 @@ def _run(
     for client in clients:
         if client.unexpected:
             world.fail("unexpected refusal", f"{client.name}: {client.unexpected[0]} (of {len(client.unexpected)})")
-    # Fail the run if a standalone consumer's offset was out of range. This can legitimately happen to a group member: it does not know the
-    # leader epoch before its first fetch, so it may fetch from a former leader whose log is shorter.
+    # Fail the simulation if a standalone consumer's offset was out of range. Group members are exempt. A member does not know the leader
+    # epoch before its first fetch, so it may fetch from a former leader that has a shorter log.
     for consumer in readers:
         if consumer.out_of_range:
             world.fail("offset out of range", f"{consumer.name}: {consumer.out_of_range[0]} (of {len(consumer.out_of_range)})")
@@ -402,7 +402,7 @@ def _run(
 def _permitted_losses(settings: RunSettings, invariants: Invariants) -> set[str]:
     """Return the topics that may have lost data even though unclean election is disabled.
 
-    This happens in ZooKeeper mode when the last ISR member loses power.
+    Such data loss happens in ZooKeeper mode when the last ISR member loses power.
     """
     return {tp.topic for tp in invariants.registrations.unclean_partitions if settings.zookeeper} - {UNCLEAN}
 

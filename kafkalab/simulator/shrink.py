@@ -1,4 +1,4 @@
-"""Finds the smallest set of faults that still reproduces a run's failure."""
+"""Finds the smallest set of faults that still reproduces a simulation failure."""
 
 from __future__ import annotations
 

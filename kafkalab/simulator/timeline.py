@@ -45,7 +45,7 @@ class RecordedRun(NamedTuple):
 
 
 def write_timeline(path: Path, outcomes: RunOutcomes, settings: RunSettings) -> None:
-    """Write a run to a file.
+    """Write a simulation's timeline to a file.
 
     :raises OSError: if the file cannot be written.
     """
@@ -69,7 +69,7 @@ def write_timeline(path: Path, outcomes: RunOutcomes, settings: RunSettings) -> 
 
 
 def read_timeline(path: Path) -> RecordedRun:
-    """Read a run from a timeline file.
+    """Read a recorded simulation from a timeline file.
 
     :raises TimelineError: if the file is not a valid timeline.
     :raises OSError: if the file cannot be read.

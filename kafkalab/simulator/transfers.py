@@ -33,7 +33,7 @@ class TransferClients:
 
 
 def start_transfers(world: SimWorld, history: History, rng: Random, *, producers: int, replicas: int) -> TransferClients:
-    """Create the topics and start their clients."""
+    """Create the topics for the transactional workload, and start its clients."""
     world.create_topic(TRANSFERS, PARTITIONS, replicas)
     world.create_topic(COPIES, COPIES_PARTITIONS, replicas)
     transfers = [TopicPartition(TRANSFERS, index) for index in range(PARTITIONS)]

@@ -22,7 +22,7 @@ KEPT_NOTICE: Final = "The cluster is still running so that you can inspect it. C
 
 class LiveWindow:
     """Runs the desktop app in a separate process to display a cluster. The constructor waits until the app has connected, so that the app
-    does not miss the start of the run.
+    does not miss any early activity.
 
     :param is_cancelled: a callback that returns True to stop waiting for the app.
     :raises HostError: if the app does not open, for example because there is no display.

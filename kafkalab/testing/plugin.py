@@ -145,7 +145,7 @@ def _show_if_requested(config: pytest.Config, lab: ReusableLab) -> None:
 
 
 def _wait_for_window(config: pytest.Config, report: pytest.TestReport, lab: Lab) -> None:
-    """Keep a failed test's cluster and fault injection rules active for as long as the cluster is shown in the app."""
+    """After a test fails, keep its cluster and fault injection rules active while the user inspects the cluster in the app."""
     from kafkalab.testing.live_window import KEPT_NOTICE
     from kafkalab.testing.reusable_lab import ReusableLab
 

@@ -114,7 +114,7 @@ class ReusableLab(Lab):
             self._window.close()
 
     def catch_up(self) -> None:
-        """Finish analyzing all client activity so far, so that none of it is attributed to the next test."""
+        """Finish analyzing the client activity captured so far, so that none of it is attributed to the next test."""
         self.clear_applications()
 
     def _has_faults(self) -> bool:

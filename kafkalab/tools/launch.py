@@ -49,7 +49,7 @@ def run(name: str, words: Sequence[str], program: str | None = None) -> int:
 
 def main(name: str, words: Sequence[str], program: str) -> NoReturn:
     """Run a tool and exit the process."""
-    # Collect garbage less often. In a short run, most allocations belong to imported modules and cannot be freed anyway.
+    # Collect garbage less often. In a short-lived process, most objects belong to imported modules and cannot be freed anyway.
     gc.set_threshold(100_000)
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="replace")

@@ -42,8 +42,8 @@ def _chosen(call: ToolCall, running: Sequence[RunningNode]) -> list[RunningNode]
     """
     node_id, role = call.number("node-id"), call.text("process-role")
     if call.words:
-        # Passing a properties file does not select a node. Without this check, `kafka-server-stop.sh broker-2.properties` would stop every
-        # node.
+        # The node to stop cannot be specified with a properties file. Without this check, `kafka-server-stop.sh broker-2.properties` would
+        # stop every node.
         if len(running) > 1 and node_id is None and role is None:
             raise UsageError(
                 f"{len(running)} nodes are running, and {call.words[0]} does not select a node.",

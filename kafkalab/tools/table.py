@@ -57,7 +57,7 @@ TOOLS: Final[Mapping[str, str]] = {
 
 
 def load(name: str) -> ToolCommand:
-    """Import a tool."""
+    """Import the module that implements a CLI tool."""
     command: ToolCommand = importlib.import_module(f"kafkalab.tools.{name.replace('-', '_')}").COMMAND
     return command
 

@@ -58,7 +58,7 @@ LANGUAGES: Final[Mapping[str, Language]] = {
 
 _language = ENGLISH
 _forms: dict[tuple[str, str], list[str]] = {}
-"""Translations, keyed by (English text, meaning). Each value holds a single translation, or one translation per plural form."""
+"""Translations, keyed by (English text, disambiguation hint). Each value holds a single translation, or one translation per plural form."""
 
 
 def tr(text: str, meaning: str = "") -> str:
@@ -161,8 +161,8 @@ def _load(path: Path) -> None:
 # --- Korean particles ----------------------------------------------------------------------------------------
 
 _PARTICLES: Final = {"이(가)": "이가", "을(를)": "을를", "은(는)": "은는", "과(와)": "과와", "(으)로": ("으로", "로")}
-"""Maps each Korean particle to the form used after a consonant and the form used after a vowel. Each key spells out both forms together,
-which is how the translation catalogs write a particle that follows a placeholder.
+"""Maps each Korean particle to (form after a consonant, form after a vowel). The keys combine both forms, as in ``이(가)``. Translation
+catalogs use this spelling after a placeholder.
 """
 _ANY_PARTICLE: Final = "|".join(map(re.escape, _PARTICLES))
 _OPEN_PARTICLE: Final = re.compile(rf"\}}['\"’”]?(?:{_ANY_PARTICLE})")

@@ -61,12 +61,12 @@ _HEARTBEAT_PARTS: Final = frozenset({Part.RATES, Part.CONNECTIONS, Part.QUORUM_O
 _TRAFFIC_PARTS: Final = _HEARTBEAT_PARTS | {Part.REPLICAS, Part.LAG, Part.LEDGER}
 """The parts of the model that keep changing while clients produce and consume."""
 _HEARTBEAT_KINDS: Final = frozenset({LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE, LinkKind.CONNECTION, LinkKind.LINK})
-"""The kinds of entity whose displayed properties change with node heartbeats."""
+"""The kinds of item whose displayed properties can change with each node heartbeat."""
 
 
 class MainWindow(QMainWindow):
-    """The main window. It displays the model changes passed to :meth:`apply`, and sends the user's commands to the cluster through the
-    gateway.
+    """The main window. It displays the model changes passed to :meth:`apply`, and sends the user's commands to the cluster through a
+    :class:`CommandGateway`.
     """
 
     closing = Signal()
@@ -298,7 +298,7 @@ class MainWindow(QMainWindow):
                 self.top_bar.set_open(self.gateway.is_open())
             # Update the sidebar and the inspector together, because both show how long ago a node went down.
             if changes.parts <= _TRAFFIC_PARTS and not is_tick:
-                # Diagnosing every row is expensive, so the warning symbols are not updated until the next periodic refresh.
+                # Checking every row for problems is expensive, so the warning icons are not updated until the next periodic refresh.
                 self.sidebar.model.tick(self.cluster.now_ms)
             else:
                 self.sidebar.tick(self.cluster.now_ms)
@@ -324,7 +324,7 @@ class MainWindow(QMainWindow):
         self.context.show_link(link)
 
     def explain(self, link: Link) -> None:
-        """Show an entity's latest event in the timeline."""
+        """Show the latest timeline event for the item that ``link`` identifies."""
         self.docks[TIMELINE].show()
         self.docks[TIMELINE].raise_()
         if not self.timeline.reveal(link):
@@ -364,7 +364,7 @@ class MainWindow(QMainWindow):
             super().keyPressEvent(event)
 
     def context_menu(self, link: Link) -> QMenu:
-        """Build the context menu for the item that a link points to."""
+        """Build the context menu for the entity that a :class:`Link` refers to."""
         return context_menu(self.context, link)
 
     def open_palette(self) -> None:

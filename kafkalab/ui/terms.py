@@ -19,9 +19,7 @@ LABEL_WORDS_MAX: Final = 6
 _PLACEHOLDER: Final = r"\{[^}]*\}"
 _WORD: Final = re.compile(rf"{_PLACEHOLDER}|\w+(?:[.'-]\w+)*")
 _NAMED: Final = frozenset({"broker", "controller", "topic", "partition", "group", "client", "producer", "transaction"})
-"""Words that are not treated as glossary terms when a placeholder or a number follows them. In that case, they are part of a name such as
-``broker 2``.
-"""
+"""Glossary terms that are ignored when followed by a number or a placeholder, because they are then part of a name such as ``broker 2``."""
 _EVERYDAY: Final = frozenset(
     {
         "Header row",
@@ -37,7 +35,7 @@ _EVERYDAY: Final = frozenset(
         "Duplicate instance id",
     }
 )
-"""Labels that use a glossary word in its everyday sense."""
+"""UI labels that contain a glossary term, but use it in its everyday sense rather than its Kafka sense."""
 _IMPLIED: Final = {"Blocking": "last-stable-offset", "blocked by": "last-stable-offset", "Lock expires in": "acquisition-lock"}
 """Maps labels to glossary term ids, for labels that refer to a term without containing the term's name."""
 BASIC_TERMS: Final = _NAMED | {
@@ -58,7 +56,7 @@ BASIC_TERMS: Final = _NAMED | {
     "offline",
     "retry",
 }
-"""Terms that are too common to underline. Hovering over them still opens their glossary cards."""
+"""Terms that are too common to underline. Hovering over them still shows their definitions."""
 
 
 class TermSpan(NamedTuple):

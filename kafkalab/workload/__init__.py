@@ -1,1 +1,1 @@
-"""Built-in traffic, produced with an ordinary Kafka client."""
+"""Generates test traffic with an ordinary Kafka client."""

@@ -28,12 +28,12 @@ from kafkalab.workload.programs.spec import ProgramSpec
 Compression = Annotated[str, ("none", "gzip", "snappy", "lz4", "zstd")]
 
 PROGRAM_TIMEOUT_S: Final = 60.0
-"""The timeout for client commands. It is long enough for a client to stop and start, even on a busy machine."""
+"""The timeout for commands that control the built-in clients. It is long enough for a client to restart, even on a busy machine."""
 LOOK_INTERVAL_S: Final = 0.02
 
 
 class ClientCommands:
-    """The client commands. Each blocks until it completes, and raises :class:`HostError` on failure."""
+    """The commands that control the built-in clients. Each command blocks until it completes, and raises :class:`HostError` on failure."""
 
     def __init__(self, roster: ProgramRoster) -> None:
         self._roster = roster
@@ -190,7 +190,7 @@ class ClientCommands:
 
 
 CLIENT_ORDERS: Final[Mapping[str, Command]] = commands_of(ClientCommands)
-"""The client commands, keyed by method name."""
+"""The commands that control the built-in clients, keyed by method name."""
 
 
 def validate_client_command(order: Call) -> None:

@@ -1,4 +1,4 @@
-"""Prevents the demo traffic from using the user's topics and groups.
+"""Prevents the demo producer and consumers from using the user's topics and groups.
 
 A topic's name does not prove that the demo created it, because the user may pick the same name, or delete and recreate the topic. Ownership
 is therefore tracked by topic id. Groups have no such unique id, so a group is reused only if no other client appears to use it.
@@ -62,7 +62,7 @@ class TopicIds:
 
 
 def has_user_data(client: KafkaClient, topics: TopicIds, state: TrafficState) -> bool:
-    """Whether the cluster has any topics or groups other than those created by the demo traffic."""
+    """Whether the cluster has any topics or groups that were not created for the demo traffic."""
     if any(topic_id != state.topic_id for name, topic_id in topics.current().items() if name != READY_TOPIC):
         return True
     return any(group.group_id not in (state.group_id, state.analytics_group_id) for group in list_groups(client))
@@ -129,8 +129,8 @@ def claim_group(
 
 
 def remove_stale_offsets(client: KafkaClient, topics: TopicIds, group: str, topic: str, topic_id: str) -> None:
-    """Delete the demo group's offsets if the user has recreated the demo topic. Commits identify a topic by name, so the demo consumers'
-    last commits for the old topic may have been stored for the new topic.
+    """Delete the demo group's offsets if the user has recreated the demo topic. Offset commits identify topics by name, so the last commits
+    for the old topic may have been applied to the new topic.
     """
     if topics.current().get(topic) in (None, topic_id):
         return

@@ -6,7 +6,7 @@ from math import ceil
 from typing import Final
 
 BACKLOG_MAX_S: Final = 0.25
-"""The longest pause that the pacer compensates for by sending extra records."""
+"""The longest pause after which the producer still catches up by sending extra records."""
 EPSILON: Final = 1e-6
 BURST_RECORDS_MAX: Final = 50
 BURST_INTERVAL_MAX_S: Final = 0.25
@@ -42,7 +42,7 @@ class Pace:
     def take(self, now_s: float) -> int:
         """Return the number of records that are due now, and count them as sent."""
         self._accrue(now_s)
-        # Floating-point error can leave the accumulated total slightly below a whole number.
+        # Add EPSILON, because floating-point error can leave the accumulated total slightly below a whole number.
         due = int(self._owed + EPSILON)
         self._owed -= due
         return due

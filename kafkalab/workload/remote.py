@@ -1,7 +1,7 @@
 """Controls the demo traffic from the UI process.
 
-The demo clients run in the cluster's process. They execute Python callbacks for every record, which would slow down rendering if they ran
-in the UI process.
+The demo clients run in the cluster process, because they execute Python callbacks for every record. In the UI process, those callbacks
+would slow down rendering.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ class RemoteWorkload:
     """A proxy with the same interface as :class:`kafkalab.workload.traffic.Workload`. Commands wait for a response, but reading the status
     does not block.
 
-    :param host: returns the current cluster process. If that process crashes and is replaced, the demo traffic is recreated in the new
-        process with the same rate.
+    :param host: returns the current cluster process. If that process crashes and is replaced, the demo traffic generator is recreated in
+        the new process with the same rate.
     """
 
     def __init__(self, host: Callable[[], RemoteClusterHost]) -> None:
@@ -40,18 +40,18 @@ class RemoteWorkload:
         return host is not None and host.is_alive and status is not None and status.running
 
     def start(self) -> None:
-        """Start the traffic; does nothing if it is running.
+        """Start the demo traffic if it is not already running.
 
         :raises HostError: when there is no cluster.
         """
         self._call("start")
 
     def start_if_unused(self) -> None:
-        """Start the traffic unless the cluster has user data."""
+        """Start the demo workload unless the cluster contains user data."""
         self._call("start_if_unused")
 
     def stop(self) -> None:
-        """Stop the traffic."""
+        """Stop the demo traffic."""
         self._call("stop")
 
     def close(self) -> None:

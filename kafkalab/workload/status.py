@@ -19,4 +19,4 @@ class WorkloadStatus:
     consumed: int
     last_error: str  # empty if no error has occurred
     client_ids: tuple[str, ...] = ()  # producer and consumer client ids
-    stop_reason: str = ""  # the reason, if the traffic stopped on its own
+    stop_reason: str = ""  # why the traffic generator stopped, if it stopped on its own

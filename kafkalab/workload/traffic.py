@@ -1,6 +1,6 @@
-"""The demo traffic: a predefined set of built-in clients that run in threads and use their own topic and groups.
+"""The demo workload: a predefined set of built-in clients that run in threads and use their own topic and groups.
 
-Calls that start, stop or reconfigure the traffic return without waiting for the cluster. To detect an unresponsive cluster, check the
+Calls that start, stop or reconfigure the workload return without waiting for the cluster. To detect an unresponsive cluster, check the
 counters and ``last_error``.
 """
 
@@ -58,7 +58,7 @@ ADMIN_TIMEOUT_S: Final = 10.0
 
 
 class _Run:
-    """The state of one run of the demo traffic, from start to stop."""
+    """The state of the demo traffic generator from the time it starts until it stops."""
 
     def __init__(self, supervise: Callable[[_Run], None]) -> None:
         self.stopping = threading.Event()
@@ -74,7 +74,7 @@ class _Run:
             thread.program.stopping.set()
 
     def retry(self, attempt: Callable[[], T]) -> T:
-        """Call ``attempt`` until it succeeds. Raises :class:`Cancelled` if the run is stopped."""
+        """Call ``attempt`` until it succeeds. Raises :class:`Cancelled` if the demo traffic is stopped."""
         while not self.stopping.is_set():
             try:
                 result = attempt()
@@ -100,8 +100,8 @@ class Workload:
 
     :param topic: the topic to use, which may be an existing topic. If no topic is given, the demo uses only a topic that it created itself.
     :param group_id: the consumer group to use, even if it already exists. By default, the demo creates two groups.
-    :param data_dir: the cluster's data directory. The demo traffic saves its state there: whether it is enabled, and which topic and groups
-        it created.
+    :param data_dir: the cluster's data directory. It is used to store whether demo traffic is enabled, and which topic and groups were
+        created for the demo.
     :param hub: the cluster's telemetry; see :class:`~kafkalab.workload.ownership.TopicIds`.
     """
 
@@ -140,7 +140,7 @@ class Workload:
         return bool(self._runs) and not self._runs[-1].stopping.is_set()
 
     def start(self) -> None:
-        """Start the traffic if it is not already running, and remember that the user turned it on."""
+        """Start the demo traffic if it is not already running, and remember that the user turned it on."""
         with self._lock:
             self._store.update(enabled=True)
             self._begin()
@@ -231,8 +231,8 @@ class Workload:
     # --- the supervisor's thread -------------------------------------------------------------------
 
     def _supervise(self, run: _Run) -> None:
-        # This client is deliberately not cancelled when the demo traffic stops. It must receive the CreateTopics response, which is the
-        # only proof that the demo traffic owns the topic.
+        # Do not cancel this client when the demo traffic stops. It must receive the CreateTopics response, which is the only proof that
+        # KafkaLab, not the user, created the topic.
         with self._client(timeout_s=2.0) as client, closing(TopicIds(client, self._hub)) as topics, suppress(Cancelled):
             try:
                 self._run_clients(run, client, topics)

@@ -1,4 +1,4 @@
 """Tracks and summarizes the activity of each client application.
 
-Record counts come from the brokers' ledger reports. All other data comes from a sample of the captured requests.
+Record counts come from the produce and fetch activity that the brokers report. All other data comes from a sample of the captured requests.
 """

@@ -1,4 +1,6 @@
-"""Counts each application's records. The counts come from the ledger, so they are complete even when requests are sampled."""
+"""Counts the records that each application produces and consumes. The counts come from the ledger, so they are complete even if only a
+sample of the requests is captured.
+"""
 
 from __future__ import annotations
 

@@ -37,8 +37,8 @@ class _Delivery(NamedTuple):
 
 
 class Deliveries:
-    """A bounded store of Fetch responses. When the store is full, it evicts the oldest responses from whichever application uses the most
-    space.
+    """A bounded store of Fetch responses. When the store is full, it finds the application that uses the most space and evicts that
+    application's oldest responses.
     """
 
     def __init__(self) -> None:

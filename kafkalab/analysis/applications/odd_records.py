@@ -1,7 +1,7 @@
 """Determines how a record differs from its neighbors. Such a difference usually explains why a consumer fails on the record.
 
-Message templates must use the ``key`` placeholder for field names and header names. These names come from the records, so they must be
-redacted when a recording is saved without record contents. The placeholder marks them for redaction.
+In message templates, use the ``key`` placeholder for field names and header names. This placeholder is redacted when a recording is saved
+without record contents. The names need redacting because they come from the records.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from kafkalab.engine.record.batch import Record
 
 PEERS_MIN: Final = 2
 USUAL_SHARE: Final = 0.8
-"""A format is considered normal if at least this fraction of the neighboring records use it.
+"""A record format is considered normal if at least this fraction of the neighboring records use it.
 
-The value is below 1, because there may be several bad records.
+The threshold is less than 100%, because some of the neighboring records may also be malformed.
 """
 LARGE_FACTOR: Final = 10
 LARGE_BYTES_MIN: Final = 10_000
@@ -49,7 +49,7 @@ class _Shape(NamedTuple):
 
 
 def find_odd_record(records: Sequence[Record], offset: int) -> OddRecord | None:
-    """Return the first record at or after ``offset`` that differs from its neighbors, or None.
+    """Return the first record at or after ``offset`` that looks unusual compared with the surrounding records, or None.
 
     All checks are applied to the record at ``offset``. Later records are less likely to have caused the consumer's failure, so only their
     format is checked.

@@ -35,8 +35,8 @@ _WAITS: Final[Mapping[int, Wait]] = {
 
 
 class Sample(Protocol):
-    """A request in the sample. It stands in for ``weight`` captured requests. The request and its response are decoded once and shared with
-    the diagnostic checks.
+    """A sampled request that represents ``weight`` captured requests. The request and its response are decoded once and shared with the
+    diagnostic checks.
     """
 
     row: Row
@@ -55,7 +55,7 @@ class Sample(Protocol):
 
 
 def read_request(client: TrackedClient, sample: Sample) -> None:
-    """Use a completed request to update the tracked state of the client, its application instance and its application."""
+    """Process a completed request. This updates the state of the client that sent it, and of that client's application and instance."""
     row, instance = sample.row, client.instance
     client.last_request = row.id
     instance.apis.add(row.api_key)
@@ -181,8 +181,8 @@ def _produce(client: TrackedClient, sample: Sample) -> None:
 
 def _on_end_transaction(client: TrackedClient, sample: Sample) -> None:
     if not sample.row.is_delivered:
-        # Do not count this request, because a retry by the client would count the transaction twice. The request may still have taken
-        # effect, so mark the counts as lower bounds.
+        # The response was not delivered, so the client may retry. Skip this request to avoid counting the transaction twice. The request
+        # may still have taken effect, so mark the counts as lower bounds.
         client.instance.application.sampled_apis.add(ApiKey.END_TXN)
     elif not sample.row.error_code:
         client.instance.application.transactions[sample.request.committed] += 1

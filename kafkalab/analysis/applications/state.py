@@ -1,4 +1,4 @@
-"""The tracked state of an application, its instances and their clients. Every table has a size limit."""
+"""The state that is tracked for an application, its instances and their clients. Every collection has a size limit."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def entry(table: dict[K, V], key: K, create: Callable[[], V], limit: int = ENTRI
 
 
 def add_names(names: set[str], more: Iterable[str]) -> None:
-    """Add names to a set, up to the set's size limit."""
+    """Add names to a set until it has :data:`ENTRIES_MAX` entries."""
     names.update(islice(more, ENTRIES_MAX - len(names)))
 
 
@@ -93,7 +93,7 @@ class TrackedClient:
     transactional_id: str = ""
 
     def session(self, group: str, at_ms: float) -> GroupSession:
-        """Return the session that a request at the given time belongs to, starting a session if necessary."""
+        """Return the :class:`GroupSession` for a request sent at ``at_ms``, starting a new session if necessary."""
         for session in self.sessions:
             if session.group == group and at_ms <= session.ended_ms:
                 return session
@@ -120,7 +120,7 @@ class TrackedClient:
 
 @dataclass(slots=True, eq=False)
 class Instance:
-    """One run of an application."""
+    """One instance of a client application, from startup to exit."""
 
     id: str
     application: Application
@@ -135,7 +135,7 @@ class Instance:
     milestone_ms: float = 0.0
     """The time of the instance's latest milestone, such as joining a group or receiving its first records."""
     advanced_ms: float = 0.0
-    """When a committed offset last advanced in any of the instance's partitions."""
+    """The last time that the committed offset advanced for any partition that this application instance reads."""
     connections: set[ConnectionId] = field(default_factory=set)
     clients: dict[str, TrackedClient] = field(default_factory=dict)
     milestones: set[Milestone] = field(default_factory=set)
@@ -175,8 +175,8 @@ class Progress:
     session: GroupSession | None = None
     first_offset: int = -1
     has_earlier_range: bool = False
-    """Whether the application fetched records from this partition in an earlier run or group session. Those fetches precede the read that
-    starts at ``first_offset``.
+    """Whether the application had already fetched from this partition before it started reading at ``first_offset``, either before a
+    restart or in an earlier group session.
     """
     position: int = -1
     records_end: int = -1
@@ -192,8 +192,8 @@ class Progress:
     starts: int = 0
     """The number of consecutive group sessions that started reading at ``first_offset``."""
     reported_commit: int = -1
-    """The committed offset, as given in the brokers' reports to the ledger. The same reports describe fetches, so this value is never newer
-    than the fetch data. ``committed`` has no such guarantee.
+    """The committed offset according to the brokers' ledger reports. Fetches come from the same reports, so this value is never newer than
+    the known fetches, whereas ``committed`` can be.
     """
     ignores_commits: bool = False
     """Whether the consumer started reading at an offset below the group's committed offset."""
@@ -257,12 +257,12 @@ class Application:
     readings: dict[tuple[str, str], Reading] = field(default_factory=dict)
     writings: dict[str, Writing] = field(default_factory=dict)
     assignments: dict[str, set[tuple[str, int]]] = field(default_factory=dict)
-    """The partitions that are currently assigned to the application, for each group in which it has a member."""
+    """The partitions that are currently assigned to the application, keyed by group."""
     transactions: Counter[bool] = field(default_factory=Counter)
     """Transaction counts by outcome. The key is True for committed transactions and False for aborted transactions."""
     open_transactions: list[str] = field(default_factory=list)
     sampled_apis: set[int] = field(default_factory=set)
-    """The APIs for which sampling skipped some requests. Counts derived from these APIs are lower bounds."""
+    """The APIs for which only some requests were sampled. Counts based on these APIs are lower bounds."""
     has_omitted_topics: bool = False
     is_changed: bool = True
 
@@ -289,7 +289,7 @@ class Application:
 
 
 def reading_of(client: TrackedClient, topic: str, sessions: list[GroupSession], records: int = 0) -> Reading:
-    """Add fetched records to the :class:`Reading` for their topic and consumer group, and return that object.
+    """Add ``records`` to the fetched record count for a topic and consumer group. Return the :class:`Reading` that holds the count.
 
     :param sessions: the group sessions that the fetch may belong to.
     """

@@ -40,8 +40,8 @@ RESTART_MS_MIN: Final = 2_000
 the process id is unknown.
 """
 PID_REUSE_MS_MIN: Final = 15_000
-"""The minimum time after a process exits before a client with the same pid can count as a new run. Until then, a busy broker may still be
-handling requests from the old process.
+"""How long after a process exits its pid may be attributed to a new process. Until then, a busy broker may still be handling requests from
+the old process.
 """
 RECONNECT_MS_MAX: Final = 60_000
 """The time within which a disconnected application instance is expected to reconnect or exit."""
@@ -75,20 +75,20 @@ class ApplicationTracker:
         self.by_name: dict[str, Application] = {}
         self.summaries: dict[str, ApplicationSummary] = {}
         self.active: list[Application] = []
-        """The applications that are running or whose state changed in the last analysis round."""
+        """The applications that are running or whose state changed during the last analysis pass."""
         self.deliveries = Deliveries()
         self._view = view
         self._groups = groups
         self._library_of = library_of
         self._application_of = application_of
         self._carried_over: dict[tuple[str, str, str], deque[GroupSession]] = {}
-        """The group sessions that existed before the last call to :meth:`clear`. They are kept so that later fetches can still be matched
-        to their groups.
+        """The :class:`GroupSession` objects that existed before the last call to :meth:`clear`. They are kept so that later fetches can
+        still be matched to their consumer groups.
         """
         self._counter = RecordCounter(self.by_name, self._client)
 
     def clear(self) -> None:
-        """Remove all applications. A connected application reappears with its next request."""
+        """Clear the list of tracked applications. An application that is still connected is added again on its next request."""
         self._carried_over = {
             (application.name, client.instance.id, client.id): client.sessions
             for application in self.by_name.values()
@@ -139,7 +139,7 @@ class ApplicationTracker:
                     _end(instance, has_exited=True)
 
     def settle(self, now_ms: float) -> None:
-        """Update the application summaries at the end of an analysis round. An application that has exited keeps its final summary."""
+        """Update the application summaries at the end of each analysis pass. The last summary is kept after an application exits."""
         is_alive = cache(is_process_alive)
         for application in self.by_name.values():
             for instance in application.instances:
@@ -175,10 +175,9 @@ class ApplicationTracker:
         self.summaries.pop(application.name, None)
 
     def _is_stray_connection(self, application: Application) -> bool:
-        """Whether this entry was mistaken for a separate application. Such an entry is really a short-lived connection from a process that
-        is already tracked.
+        """Whether ``application`` is really just a short-lived connection from a process that is already tracked.
 
-        This happens when a connection closes before its process can be identified.
+        A connection is mistaken for a separate application if it closes before its process can be identified.
         """
         stray = application.latest
         if application.runs > 1 or stray.pid is not None or stray.ended_ms is None or not stray.apis <= SETUP_APIS:
@@ -203,7 +202,7 @@ class ApplicationTracker:
         transactional_ids = sorted({client.transactional_id for client in application.clients() if client.transactional_id})
         states = {name: self._view.get(TransactionKey(name)) for name in transactional_ids}
         application.open_transactions = [name for name, level in states.items() if level is not None and level.state == "Ongoing"]
-        # Brokers do not report transactional offset commits to the ledger, so read those offsets from the group's telemetry.
+        # The brokers' activity reports omit offsets that were committed in a transaction, so read those offsets from the group's telemetry.
         follows_group = application.is_running or bool(transactional_ids)
         for reading in application.readings.values():
             for progress in reading.partitions.values():
@@ -255,9 +254,9 @@ def _instance(application: Application, instance_id: str, at_ms: float) -> Insta
 
 
 def _record_assignment(application: Application, group_id: str, member: GroupMemberLevel) -> None:
-    """Record a group member's assigned topics in its session.
+    """Add a group member's assigned topics to its :class:`GroupSession`.
 
-    If the member joined before tracking started, the captured requests do not include its assignment.
+    The captured requests are not enough, because they do not include the assignment of a member that joined before tracking started.
     """
     for instance in application.instances:
         if instance.id == member.instance and member.client_id in instance.clients:

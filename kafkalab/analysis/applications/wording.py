@@ -240,7 +240,7 @@ def _idle_line(instance: Instance) -> str:
 
 
 def _state_line(application: Application) -> str:
-    """Describe the state of the application's latest run, including where it spent time waiting."""
+    """Describe the application's state since it last started, including what it spent time waiting for."""
     latest = application.latest
     running = sum(instance.ended_ms is None for instance in application.instances)
     if latest.ended_ms is not None:

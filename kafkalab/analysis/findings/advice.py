@@ -49,7 +49,7 @@ _WORKAROUNDS: Final = {
 
 
 def spelled(setting: str, *libraries: str) -> str:
-    """Translate a Java client config name to its equivalent in each library that the client may be using.
+    """Translate a Java client config name to the name used by the client's library. If the library is uncertain, consider every candidate.
 
     If the libraries use different names, list all of them. If no name is known, return the Java name.
     """

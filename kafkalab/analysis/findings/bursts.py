@@ -19,8 +19,8 @@ class Burst:
     """Counts the requests or connection events within one time window."""
 
     client: Client
-    """The client that the finding is attributed to. Later bursts with the same key keep this client. Otherwise, each generated client id
-    (``producer-1``, ``producer-2`` and so on) would get a separate finding.
+    """The client to name when a problem is reported. Later time windows with the same key reuse this client. Otherwise, the problem would
+    be reported separately for each generated client id (``producer-1``, ``producer-2`` and so on).
     """
     first_ms: float
     first: RequestId
@@ -35,10 +35,11 @@ class Burst:
 
 
 class Bursts(Recent[Hashable, Burst]):
-    """Tracks the current burst of client activity for each caller-defined key."""
+    """Counts requests or connection events in time windows called bursts. Each key has its own current burst."""
 
     def add(self, key: Hashable, seen: Seen, window_ms: float, **amounts: int) -> Burst:
-        """Add a sampled request or connection event to the burst for ``key``. The burst's count increases by the sample's weight.
+        """Count a sampled request or connection event in the current :class:`Burst` for ``key``. The count increases by the sample's
+        weight.
 
         A new burst starts if the current burst is older than ``window_ms``.
         """

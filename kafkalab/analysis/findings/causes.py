@@ -1,4 +1,4 @@
-"""Deduplicates findings across all diagnoses, so that each root cause is reported once."""
+"""Deduplicates the findings from all diagnostic checks, so that each root cause is reported once."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.engine.telemetry.findings import Finding
 
 SYMPTOM_DELAY_MS: Final = 15_000
-"""A finding can be treated as a symptom of another finding only if the two occur within this interval."""
+"""One problem can be treated as a symptom of another only if they occur at most this far apart."""
 
 
 def root_causes(findings: Iterable[Finding], symptoms: Mapping[str, Collection[str]]) -> list[Finding]:
-    """Drop findings that are symptoms of another finding, and merge findings that differ only in a generated client id.
+    """Drop problems that are only symptoms of another problem. Merge problems that differ only in an auto-generated client id.
 
-    :param symptoms: maps each kind of finding to its symptoms. A symptom is either another kind of finding or an error name.
+    :param symptoms: maps each kind of problem to its symptoms. A symptom is either another kind of problem or an error name.
     """
     by_client: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in findings:
@@ -43,7 +43,9 @@ def _differ(name: str, other: str) -> bool:
 
 
 def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
-    """Keep the most urgent finding for each kind and subject. The oldest finding wins a tie, so that the result is stable."""
+    """Merge findings that have the same kind, subject and group, keeping the most urgent. Ties go to the oldest finding, so that the result
+    is stable.
+    """
     kept: dict[tuple[str, str, str], Finding] = {}
     for finding in sorted(findings, key=lambda finding: (finding.is_over, not finding.is_warning, finding.first_ms, finding.client_id)):
         key = (finding.kind, finding.subject, finding.group)

@@ -1,4 +1,4 @@
-"""Defines how diagnoses identify a client and how the client is named in findings."""
+"""Defines how diagnostic checks identify a client, and how the client is named in findings."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ class Client(NamedTuple):
 
     @property
     def family(self) -> Client:
-        """This client with the counter in its generated id replaced by a wildcard, for example ``producer-*``. Clients that differ only in
-        that counter have the same family.
+        """A copy of this client in which the counter in the generated id is replaced by a wildcard, as in ``producer-*``. Used to group
+        clients that differ only in that counter.
         """
         return Client(self.application, family_of(self.client_id))
 

@@ -1,4 +1,4 @@
-"""The base class for diagnoses. It manages the life cycle of the findings they report."""
+"""The base class for diagnostic checks. It manages the life cycle of the findings that the checks report."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class ClientDiagnosis:
     """The name of the relevant config, as used by the Java client."""
     severity: ClassVar[Severity] = "warning"
     warns_after_ms: ClassVar[float] = 0
-    """How long a finding must stay active, with no faults in the cluster, before it is escalated from a hint to a warning."""
+    """A finding is escalated from a hint to a warning once it has been active for this long in a cluster with no faults."""
     lasts_ms: ClassVar[float] = 60_000
     """A finding expires if it is not reported again within this time. Use 0 if :meth:`review` keeps reporting the problem for as long as it
     persists.
@@ -46,25 +46,28 @@ class ClientDiagnosis:
     the same client, group and topic.
     """
     explained_by: ClassVar[Collection[str]] = ()
-    """The finding kinds that are root causes of this problem and are shown in its place. This is the inverse of ``explains``."""
+    """The kinds of finding that can be the root cause of this problem. Such a finding is shown instead of this one. This is the inverse of
+    ``explains``.
+    """
     includes_faulted_requests: ClassVar[bool] = False
     """Whether the diagnosis also receives requests that were affected by a fault rule."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         self.cluster = cluster
         self.findings: Recent[tuple[Client, str], Finding] = Recent(FINDINGS_PER_KIND_MAX)
-        # The messages for findings that expired only because the client stopped sending requests. These problems were never fixed.
+        # The messages for problems that were never fixed. They are no longer reported, but only because the client stopped sending
+        # requests.
         self._unresolved: dict[tuple[Client, str], str] = {}
 
     def on_request(self, seen: Seen) -> None:
-        """Process a completed request or a connection event from the capture."""
+        """Process a captured connection event or completed request."""
 
     def on_event(self, event: Event) -> None:
         """Process a telemetry event."""
 
     def review(self) -> None:
-        """Report findings that depend on time or on cluster state. Called in each analysis round, after the new requests and events have
-        been processed.
+        """Report problems that depend on elapsed time or on cluster state. Called each time the diagnostics run, after new requests and
+        events have been processed.
         """
 
     def still_holds(self, finding: Finding) -> bool:
@@ -72,7 +75,7 @@ class ClientDiagnosis:
         return False
 
     def spelled(self, client: Client) -> str:
-        """Return the name that a client's library uses for the relevant config."""
+        """Return the name of the config in ``setting``, as it is spelled in the client's library."""
         return self.cluster.setting(client, self.setting)
 
     def graded(self, client: Client, subject: str = "", *, is_warning: bool) -> Severity:
@@ -112,7 +115,8 @@ class ClientDiagnosis:
         libraries = cluster.libraries.candidates(client)
         advice, name = adapted(advice or self.advice, setting, libraries, is_streams=cluster.is_streams_application(group))
         ids = list(dict.fromkeys([*(() if before is None else before.request_ids), *proof]))
-        # Keep both the earliest and the latest requests. They show how the problem started and that it is still occurring.
+        # Keep both the earliest and the latest requests. The earliest show how the problem started, and the latest show that it is still
+        # occurring.
         del ids[PROOFS_MAX // 2 : -PROOFS_MAX // 2]
         self.findings[client, subject] = Finding(
             kind=self.kind,
@@ -136,7 +140,7 @@ class ClientDiagnosis:
         )
 
     def resolve(self, client: Client, subject: str = "") -> None:
-        """Resolve a finding whose cause is gone. A hint is removed, and a warning is marked as resolved."""
+        """Called when the cause of a reported problem is gone. A hint is removed, whereas a warning is kept and marked as resolved."""
         key = (client, subject)
         if (finding := self.findings.get(key)) is None:
             return

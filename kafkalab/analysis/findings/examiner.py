@@ -1,4 +1,4 @@
-"""Periodically passes new data to the diagnoses and collects their findings."""
+"""Periodically runs the diagnostic checks on new data, and collects the problems that they find."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _log = logging.getLogger(logger_name(__name__))
 
 
 class Examiner:
-    """Runs the diagnoses. It is not thread-safe, and the caller supplies the time."""
+    """Runs the diagnostic checks. Not thread-safe. The caller supplies the current time."""
 
     def __init__(self, kinds: Sequence[type[ClientDiagnosis]] = DIAGNOSES) -> None:
         self._kinds = kinds
@@ -40,7 +40,7 @@ class Examiner:
 
     @property
     def cursor(self) -> Cursor:
-        """The position in the request capture's ring buffer at which the next read starts."""
+        """The position in the request capture buffer where the next read starts."""
         return self._sampler.cursor
 
     def clear(self) -> None:
@@ -61,12 +61,12 @@ class Examiner:
         ledger: Iterable[LedgerUpdate] = (),
         schemas: SchemaCatalog | None = None,
     ) -> None:
-        """Run all diagnoses on the data received since the previous call."""
+        """Run all diagnostic checks on the data received since the previous call."""
         cluster = self._cluster
         cluster.now_ms, cluster.schemas = now_ms, schemas
         cluster.take_levels(levels)
-        # Requests that a node reads together have the same timestamp, so break ties by id. This is done by sorting by id first, and then
-        # applying a stable sort by time.
+        # Requests that a node reads together have the same timestamp. To break ties by id, sort by id first and then do a stable sort by
+        # time.
         news: list[Seen | Event] = [*sorted(self._sampler.take(update, now_ms), key=attrgetter("id")), *events]
         for new in sorted(news, key=attrgetter("at_ms")):
             if isinstance(new, Seen):
@@ -97,9 +97,9 @@ class Examiner:
         return sorted(roots, key=lambda finding: (finding.is_over, not finding.is_warning, -finding.first_ms))
 
     def _run_guarded(self, step: Callable[..., None], *arguments: Any) -> None:
-        """Run one step of a diagnosis and catch any exception. A repeated failure is logged only once.
+        """Run one step of a diagnostic check and catch any exception. A repeated failure is logged only once.
 
-        Clients can send arbitrary data, which may cause a diagnosis to raise an exception. The other diagnoses must still run.
+        Clients can send arbitrary data, which may cause a check to raise an exception. The other checks must still run.
         """
         try:
             step(*arguments)

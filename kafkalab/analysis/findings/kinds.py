@@ -1,4 +1,4 @@
-"""The registry of all diagnoses. Each diagnosis is documented in the table in resources/manual/findings.md."""
+"""The registry of all diagnostic checks. Each check is documented in the table in resources/manual/findings.md."""
 
 from __future__ import annotations
 

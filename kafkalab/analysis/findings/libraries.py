@@ -22,7 +22,7 @@ SARAMA: Final = "sarama"
 KAFKA_GO: Final = "kafka-go"
 KAFKAJS: Final = "KafkaJS"
 BASED_ON_LIBRDKAFKA: Final = (LIBRDKAFKA, DOTNET)
-"""The .NET client behaves like the other librdkafka wrappers, but has its own config names."""
+"""The .NET client is based on librdkafka and behaves like the other wrappers, but has its own config names."""
 
 _MARKS: Final = (
     ("apache-kafka-java", JAVA),

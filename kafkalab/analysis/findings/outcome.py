@@ -1,5 +1,5 @@
-"""The base class for diagnoses that use an application's summary to detect something that it never did, such as fetching records or
-committing offsets.
+"""The base class for diagnoses that detect when an application never performed an action, such as fetching records or committing offsets.
+They work from the application's activity summary.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
 from kafkalab.analysis.findings.view import ClusterMirror
 
 REJECTIONS: Final = ("rejected-request", "rejected-connection", "login-storm", "removed-version", "address-not-reached", "unknown-topic")
-"""The kinds of finding that mean a broker rejected the client or its requests. Such a finding explains why an application made no
+"""The types of :class:`Finding` that indicate that a broker rejected the client or its requests. They explain why an application made no
 progress.
 """
 GROUP_FAILURES: Final = ("max-poll-interval", "missed-heartbeats", "same-instance-id", "rebalance-loop")
@@ -26,7 +26,7 @@ def client_key(client: TrackedClient) -> Client:
 
 
 class OutcomeDiagnosis(ClientDiagnosis):
-    """A diagnosis that is based on the tracked state of client applications."""
+    """A diagnostic check that examines the tracked state of client applications."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)

@@ -1,4 +1,4 @@
-"""The bounded table in which diagnoses keep their state."""
+"""A size-limited dictionary that holds the state of a diagnostic check."""
 
 from __future__ import annotations
 

@@ -40,7 +40,7 @@ class Operation(NamedTuple):
 
 @dataclass(slots=True, kw_only=True)
 class Rejection:
-    """Consecutive failures of an operation with the same error."""
+    """A series of consecutive attempts at an operation that all failed with the same error."""
 
     client: Client
     api: str
@@ -63,13 +63,13 @@ class Rejection:
 class Rejections:
     """Matches rejected requests with their successful retries.
 
-    Nodes report their requests independently, so requests are ordered by timestamp rather than by arrival.
+    Requests are ordered by timestamp. Nodes report their requests independently, so the reports may arrive out of order.
     """
 
     def __init__(self) -> None:
         self._failures: Recent[tuple[Operation, str], Rejection] = Recent(500)
         self._succeeded_ms: Recent[Operation, float] = Recent(10_000)
-        # For each client name and API, the last time that request sampling skipped a successful request.
+        # The last time that a successful request was left out of the sample, keyed by client name and API.
         self._skipped_ms: Recent[tuple[str, str], float] = Recent()
         self._member_connections: Recent[ConnectionId, None] = Recent()
 
@@ -107,14 +107,14 @@ class Rejections:
         return list(self._failures.values())
 
     def discard(self, client: Client, error: str) -> None:
-        """Stop tracking a client's requests that were rejected with the given error."""
+        """Stop tracking the requests from this client that were rejected with the given error."""
         for key, rejection in list(self._failures.items()):
             if (rejection.client, rejection.error) == (client, error):
                 del self._failures[key]
 
     def _is_non_member_commit(self, seen: Seen) -> bool:
-        """Whether a commit came from outside the group. A missing member id is not enough to tell, because a member that is about to rejoin
-        can also commit without one. The connection is therefore checked too.
+        """Whether a commit came from outside the group. A member that is about to rejoin can also commit without a member id, so this also
+        checks that no member has used the connection.
         """
         if seen.row.api_key != ApiKey.OFFSET_COMMIT or seen.connection in self._member_connections:
             return False
@@ -125,7 +125,7 @@ class Rejections:
             return True
         succeeded_ms = self._succeeded_ms.get(operation, -math.inf)
         if is_recoverable(rejection.error):
-            # The successful retry may be among the requests that were not sampled.
+            # Only a sample of the requests is analyzed, so a successful retry may have been missed.
             succeeded_ms = max(succeeded_ms, self._skipped_ms.get((operation.client_name, operation.api), -math.inf))
         return succeeded_ms > rejection.last_ms and not rejection.is_final
 

@@ -1,7 +1,7 @@
 """Samples the captured requests and connection events ("rows"), so that the cost of analysis does not grow with traffic.
 
-Each client has a sampling budget for each kind of row. A low-volume client stays within its budget, so all of its rows are analyzed. For a
-busy client, only the newest rows of each analysis round are used. Older chunks of the capture are not even unpacked.
+Each client has a sampling limit for each kind of row. A low-volume client stays below the limit, so all of its rows are analyzed. For a
+busy client, each analysis pass uses only the newest rows, and older captured data is not even unpacked.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ from kafkalab.engine.telemetry.ring import CONNECTION_KIND, Cursor, RingUpdate, 
 ROWS_AT_ONCE_MAX: Final = 400
 ROWS_PER_SECOND: Final = 50
 ALL_ROWS_PER_SECOND: Final = 200
-"""The total sampling budget, shared by all busy clients."""
+"""The maximum number of requests to sample per second, across all busy clients."""
 BYTES_PER_ROW: Final = 10_240
-"""A large request uses more of the sampling budget. It counts as one extra row for every ``BYTES_PER_ROW`` bytes.
+"""For sampling purposes, a large request counts as several: one extra request for every ``BYTES_PER_ROW`` bytes.
 
-The value is chosen so that sampling starts at roughly the throughput where request capture starts to truncate messages.
+With this value, sampling starts at about the same throughput at which captured messages start to be truncated.
 """
 ROW_COST_MAX: Final = 32
 KEYS_PER_ROW_MAX: Final = 32
@@ -46,7 +46,7 @@ def connection_id(connection: CapturedConnection) -> ConnectionId:
 
 
 class Seen:
-    """A sampled request or connection event. All diagnoses share this object, so that each message is decoded at most once."""
+    """A sampled request or connection event. All diagnostic checks share this object, so that each message is decoded at most once."""
 
     def __init__(self, row: Row) -> None:
         self.row = row
@@ -56,11 +56,11 @@ class Seen:
         self.at_ms = row.at_ms
         self.connection = connection_id(row.connection)
         self.weight = 1
-        """The number of captured entries that this sample represents: the sample itself, plus the entries skipped just before it. A skipped
-        entry counts only if it has the same kind and client as the sample.
+        """The number of captured entries that this sample represents. This is the sample itself, plus the skipped entries just before it
+        that have the same kind and client.
         """
         self.original: Seen | None = None
-        """An earlier sample with an identical request and response. Its decoded messages are reused."""
+        """An earlier captured request with the same request and response contents. Its decoded messages are reused."""
 
     @cached_property
     def request(self) -> Any:
@@ -90,11 +90,11 @@ class Seen:
 
 
 class Sampler:
-    """Samples the requests and connection events that are added to the capture's ring buffer."""
+    """Samples requests and connection events as they are added to the capture buffer."""
 
     def __init__(self) -> None:
         self._history = RequestHistory(keeps_rows=False)
-        # Each sampling budget, as (rows remaining, time of last update).
+        # Rate limits for sampling. Each value is (number of rows that may still be sampled, time of last update).
         self._allowances: Recent[tuple[int, int], tuple[float, float]] = Recent()
         self._last_idle: Recent[ConnectionId, Seen] = Recent(IDLE_CONNECTIONS_MAX)
 

@@ -1,4 +1,4 @@
-"""The interface through which diagnoses query the schema registry."""
+"""The interface that diagnostic checks use to query the schema registry."""
 
 from __future__ import annotations
 

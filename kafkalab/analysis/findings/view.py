@@ -106,7 +106,7 @@ class ClusterMirror:
         return Client(member.application, member.client_id) if joined is None else joined.client
 
     def client_in(self, group_id: str, client_id: str) -> Client:
-        """Return the group's most recent client that has the given client id."""
+        """Return the most recently seen client with this client id in the group."""
         return self._group_clients.get((group_id, client_id)) or Client(fallback_name(client_id), client_id)
 
     def library(self, client: Client) -> str:

@@ -1,4 +1,4 @@
-"""Stores dormant attempts. A dormant attempt is a successful produce attempt that the ledger now skips when it searches for retries.
+"""Stores the successful produce attempts that the ledger no longer checks when it searches for retries. These attempts are called dormant.
 
 Skipping these attempts prevents the search from slowing down as old connections accumulate. The attempts cannot be deleted yet, because a
 late report from a paused or isolated broker may reveal that one of them was a retry.
@@ -19,8 +19,8 @@ CONNECTION_BYTES: Final = 400
 
 
 class _Latest(NamedTuple):
-    """Summarizes a set of produce attempts. Each field holds the latest value of one kind of timestamp, so the fields may come from
-    different attempts.
+    """The latest timestamps in a set of produce attempts. Each field is a separate maximum, so the fields may come from different
+    attempts.
     """
 
     order_ms: float = -math.inf
@@ -70,7 +70,7 @@ class DormantAttempts:
         return self._latest().quiet_end_ms
 
     def add(self, connection: ConnectionId, batches: Sequence[Sent]) -> None:
-        """Store all of a connection's produce attempts as *dormant* attempts. Retry detection ignores dormant attempts."""
+        """Store all of a connection's produce attempts. While they are stored here, they are not checked when looking for retries."""
         latest = self._latest()
         for sent in batches:
             latest = latest.including(sent)

@@ -27,7 +27,7 @@ from kafkalab.engine.telemetry.ledger import (
 from kafkalab.engine.telemetry.ledger_reports import Attempt, Given, GroupOffset, LogPlace, NodeReport, Rejection, WrittenRuns
 
 SPANS_MAX: Final = 400_000
-"""The total number of offset spans allowed across all producers and partitions. Each span takes 32 bytes."""
+"""The maximum number of offset ranges to store across all producers and partitions. Each range takes 32 bytes."""
 STREAM_SPANS_MIN: Final = 64
 STREAM_SPANS_MAX: Final = 16_384
 ATTEMPTS_BYTES_MAX: Final = 60_000_000
@@ -123,8 +123,7 @@ class Ledger:
     def settle(self, wall_ms: float) -> tuple[list[RecordsLost], LedgerLevels]:
         """Evaluate the broker reports received so far.
 
-        Return the ledger gauges that changed, along with events that report any newly lost records. The events use ``wall_ms`` as their
-        timestamp.
+        Return the ledger counts that changed, and events for any newly lost records. The events use ``wall_ms`` as their timestamp.
         """
         self._match_retries()
         self._update_groups()
@@ -171,8 +170,9 @@ class Ledger:
         if topic is None:
             if place.topic_id in self._deleted:
                 return None
-            # The topic id is new, so assume that it identifies the current topic with this name. An isolated broker could still report the
-            # id of a deleted topic with the same name. The check above drops such reports once the ledger knows about the deletion.
+            # The ledger has not seen this topic id before, so assume that it belongs to the current topic with this name. An isolated
+            # broker could still report the id of a deleted topic with the same name. The check above drops such reports once the ledger
+            # knows about the deletion.
             topic = self._topics[place.topic_id] = _Topic(place.topic)
             self._ids[place.topic] = place.topic_id
         partition = topic.partitions.get(place.partition)

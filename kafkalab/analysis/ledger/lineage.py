@@ -41,8 +41,8 @@ class Lineage:
         self._divergence_offsets: tuple[tuple[int, int], ...] = ()
 
     def kept_end(self, leader_epoch: int) -> int:
-        """Return the end offset of this epoch's surviving records. Records that were written in this epoch at or after that offset count as
-        lost.
+        """Return the offset up to which this epoch's records have survived. Any records that were written in the epoch at or after that
+        offset are considered lost.
         """
         if leader_epoch > self.leader.leader_epoch:
             return OPEN_END
@@ -65,7 +65,7 @@ class Lineage:
         return min((offset for epoch, offset in self._divergence_offsets if epoch > leader_epoch), default=OPEN_END)
 
     def begin(self, node_id: int, log: LeaderBounds) -> bool:
-        """Update the epoch history from the log bounds that a leader reported. Return whether this is a new leader."""
+        """Update the leader epoch history from the log offsets that a leader reported. Return whether this is a new leader."""
         if log.leader_epoch <= self.leader.leader_epoch:
             return False
         entries = [(epoch, start) for epoch, start in log.epochs if epoch < log.leader_epoch]

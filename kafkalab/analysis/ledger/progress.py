@@ -96,13 +96,14 @@ class GroupProgress:
         return next((range(low, self._position) for low, high in self._given if low < self._position <= high), range(0))
 
     def committed(self, fact: GroupOffset, *, has_fetched_offset: bool) -> None:
-        """Record the group's committed offset. An offset that was committed in a transaction is not observed until a consumer looks it up.
+        """Record the group's committed offset. If the offset was committed in a transaction, it is not reported here until a consumer
+        fetches it.
 
         :param has_fetched_offset: whether the client has sent an OffsetFetch request for this group since the cluster started.
         """
         if not has_fetched_offset and self.last_given is None and self._first_offset < self._lineage.unobserved_end:
-            # This consumer was already running before the cluster restarted. Any recorded start position came from another client's offset
-            # lookup, so discard it.
+            # This consumer was already running before the cluster restarted. If a start position was recorded, it came from another
+            # client's offset lookup, so discard it.
             self._first_offset = self._position = -1
         if fact.offset < 0 or (self.last_commit is not None and self.last_commit.offset == fact.offset):
             return
@@ -168,7 +169,9 @@ class GroupProgress:
         return not self._given or offset > self._given[-1][1]
 
     def counts(self, log_end: int) -> tuple[GroupShare | None, tuple[LedgerEntry, ...]]:
-        """Return the group's counts and its newest ledger entries. The counts are None if the group does not consume this partition."""
+        """Return the group's counts of refetched and skipped records, and its newest ledger entries. The counts are None if the group does
+        not consume this partition.
+        """
         frontier = self._frontier(log_end)
         gaps = tuple(self._gaps(frontier)) if frontier > self._first_offset else ()
         if not (gaps or self.fetched_again or self._skipped_earlier or self.limits):
@@ -194,8 +197,9 @@ class GroupProgress:
 
     def _explain_jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
         commit, lineage = self.last_commit, self._lineage
-        # If the records at the group's previous position were deleted, attribute the jump to that deletion, even if the new position is
-        # past the log start offset. The consumer may have reset to the end of the log after receiving OFFSET_OUT_OF_RANGE.
+        # If the records at the group's previous position were deleted, treat that as the reason why the group skipped ahead. This applies
+        # even if the new position is past the log start offset, because the consumer may have reset to the end of the log after
+        # OFFSET_OUT_OF_RANGE.
         if offset <= lineage.start_offset or (self._position < lineage.start_offset and (commit is None or commit.offset < offset)):
             deletion = LedgerStep(lineage.deleted_ms, lineage.leader.node_id, lineage.leader.leader_epoch, lineage.start_offset)
             return "deleted", deletion, self._last_step

@@ -37,8 +37,8 @@ HOLES_MAX: Final = 4_096
 Without this limit, the list of gaps would grow forever for a consumer that does not belong to any group.
 """
 SEEK_WITHIN_MS: Final = 30_000.0
-"""The time limit for attributing a seek to a group. If a consumer looks up a group's committed offset and then seeks to a different offset
-within this time, its fetches still count towards that group.
+"""A consumer may look up a group's committed offset and then seek to a different offset. If it seeks within this time, its fetches are
+still attributed to that group.
 """
 
 _Client = tuple[str, str, str]
@@ -72,8 +72,8 @@ class PartitionReaders:
         self._offset_lookups: dict[tuple[_Client, str, bool], OffsetLookup] = {}
         """Recent lookups of committed offsets, keyed by (client, group, is_latest).
 
-        The lookup before the latest one is kept too. Fetches can be reported late, so a newly reported fetch may still belong to the
-        earlier lookup.
+        The previous lookup is kept as well as the latest one. A broker can report a fetch late, so the fetch may have used the offsets from
+        the previous lookup.
         """
         self._bound: dict[ConnectionId, str | None] = {}
         """Maps each connection to its consumer group, or to None if the group is ambiguous."""
@@ -129,7 +129,9 @@ class PartitionReaders:
             question.left_ms = min(question.left_ms, left.get(question.fact.connection, math.inf))
 
     def settle(self) -> list[LedgerEntry]:
-        """Try again to attribute unmatched fetches to groups, and update the topic's totals. Return the ledger entries of all groups."""
+        """Try again to determine which consumer group sent each unattributed fetch, and update the topic's totals. Return the ledger
+        entries for all groups.
+        """
         for connection, waiting in list(self._waiting.items()):
             if self._bind(waiting[0]) or self._bind_by_commit(waiting):
                 del self._waiting[connection]
@@ -151,8 +153,7 @@ class PartitionReaders:
     def _take_changed(self) -> dict[str, None]:
         """Return the groups whose record counts may have changed.
 
-        A transaction marker can be reported late and change a group's ledger entries. For that reason, every group that has entries is
-        included.
+        Every group that has ledger entries is included, because a transaction marker that is reported late can change those entries.
         """
         changed, self._changed = self._changed | dict.fromkeys(self._entries), {}
         if self._lineage.start_offset != self._settled_start:
@@ -168,7 +169,7 @@ class PartitionReaders:
         return changed
 
     def truncate(self, offset: int, log_end: int) -> None:
-        """Handle a new leader whose log matches the previous log only up to ``offset``."""
+        """Handle a leader change in which the new leader's log matches the old leader's log only up to ``offset``."""
         self.log_end = log_end
         self.markers.truncate(offset)
         for progress in self._groups.values():
@@ -176,7 +177,7 @@ class PartitionReaders:
         self._changed = dict.fromkeys(self._groups)
 
     def mark_gap(self) -> None:
-        """Record that some fetches are missing from the leader's reports."""
+        """Record that the partition leader did not report some fetches."""
         for progress in self._groups.values():
             progress.reset_ranges(self.log_end)
             progress.limits |= {"unreported"}

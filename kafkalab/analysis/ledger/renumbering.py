@@ -25,7 +25,7 @@ class BatchName(NamedTuple):
 
 
 class NumberedBatch:
-    """The header of an idempotent batch."""
+    """The header of a batch from an idempotent producer."""
 
     __slots__ = ("_contents", "_head", "is_transactional", "name")
 

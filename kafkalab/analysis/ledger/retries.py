@@ -7,11 +7,12 @@ An identical record counts as a retry only if the producer had a reason to resen
 
 - The first attempt failed, or it got no response and the record arrived again on another connection.
   The key, value and headers must match. The timestamp may differ, because some clients reset it.
-- The first attempt succeeded, but the client may not have read the response, and it resent the record on another connection. Alternatively,
-  the broker processed the retry before the first attempt. In both cases, the timestamp must also match.
+- The first attempt succeeded, and one of two things happened. Either the client may have missed the response and resent the record on
+  another connection, or the broker processed the retry before the first attempt. In both cases, the timestamp must also match.
 
-Reports from different brokers can arrive in any order, so the search for retries runs again after each report. The search skips dormant
-attempts (see :mod:`~kafkalab.analysis.ledger.dormant`). A batch is decoded at most once, and only if one of the cases above can apply.
+Reports from different brokers can arrive in any order, so the search for retries runs again after each report. The search skips attempts
+that have been set aside as inactive (see :mod:`~kafkalab.analysis.ledger.dormant`). A batch is decoded at most once, and only if one of the
+cases above can apply.
 """
 
 from __future__ import annotations
@@ -26,20 +27,20 @@ from kafkalab.analysis.ledger.sent import DecodingAllowance, RecordFingerprint, 
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, ConnectionId
 
 ACTIVE_CONNECTIONS: Final = 64
-"""The number of recent connections that are always searched for retries.
+"""Retry detection always checks this many of the most recent connections.
 
-Older connections are searched only if they were involved in a failure or a retry.
+Older connections are checked only if they were involved in a failure or a retry.
 """
 SETTLED_FINGERPRINTS_MAX: Final = 20_000
 """The maximum number of record fingerprints to store. Above this limit, old produce attempts are evicted, unless they are still awaiting a
 retry.
 """
 FAILOVER_MS: Final = 10_000.0
-"""For this long after a leader change, any write is treated as a possible retry. The original request may never have reached the previous
-leader.
+"""The period after a leader change during which any write is treated as a possible retry. The first attempt may not have been seen, because
+it may never have reached the previous leader.
 """
 FRESH_MS: Final = 500.0
-"""The minimum age that a batch must have on arrival to count as a retry after a request timeout."""
+"""A batch is treated as a retry of a timed-out request only if it is at least this old when it arrives."""
 
 
 class Copy(NamedTuple):
@@ -53,9 +54,9 @@ class Copy(NamedTuple):
 
 
 class FailedRun(NamedTuple):
-    """A run of consecutive records that had at least one failed produce attempt. The records were sent together in every attempt.
+    """A sequence of consecutive records that had at least one failed produce attempt. The records were sent together in every attempt.
 
-    Other ledger modules refer to such a run as a "case".
+    Other modules in this package call such a sequence a "case".
     """
 
     records: int
@@ -64,7 +65,7 @@ class FailedRun(NamedTuple):
 
 
 _Record = list[tuple[Sent, int]]
-"""The send history of a record, as (batch, index in the batch) pairs."""
+"""Each attempt to send a record, as a (batch, index in the batch) pair."""
 _Waiting = dict[Hashable, dict[ConnectionId, list[_Record]]]
 """Queues of records that may still be retried. The queues are lists because nearly all of them hold a single record. At that size, a deque
 takes ten times as much memory as a list.
@@ -127,7 +128,8 @@ class Retries:
         self._dormant.expire(before_ms)
 
     def close_settled(self) -> list[FailedRun]:
-        """Evict the oldest produce attempts if retry detection has become expensive. Return their :class:`FailedRun` entries.
+        """Evict the oldest produce attempts if there are too many record fingerprints to compare efficiently. Return the attempts'
+        :class:`FailedRun` entries.
 
         Eviction stops at the first attempt that is still awaiting a retry.
         """
@@ -262,7 +264,7 @@ def _has_outlived_connection(batches: Sequence[Sent], dormant_end_ms: float) -> 
 
 
 class _Timestamps:
-    """The range of record timestamps per connection, for a set of batches."""
+    """Tracks the earliest and latest record timestamps in a set of batches, separately for each connection."""
 
     def __init__(self, batches: Sequence[Sent]) -> None:
         self._bounds: dict[ConnectionId, tuple[int, int]] = {}
@@ -279,7 +281,7 @@ class _Timestamps:
 
 
 def _pop_match(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
-    """Find the earlier records that this batch could be resending. Remove the oldest one and return it."""
+    """Remove and return the oldest previously sent record that this batch could be retrying."""
     by_connection = waiting.get(key)
     for connection, queue in by_connection.items() if by_connection else ():
         last = queue[0][-1][0].attempt
@@ -338,7 +340,7 @@ def _failed_runs(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterato
 
 
 def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent], is_shuffled: bool) -> Attempt | None:
-    """Return the last batch that overtook a retried record on its way into the log, or None if no batch did.
+    """Return the last batch that was appended out of order, ahead of a retried record. Return None if there is no such batch.
 
     A batch is out of order if it was created after the record, but was appended between the record's first attempt and its retry. Only the
     connections that carried the record are considered, because other connections may belong to another producer with the same client id.

@@ -1,4 +1,4 @@
-"""The ledger's representation of a send attempt, and the rate limiter for decoding records."""
+"""Defines how the ledger represents a produce attempt. Also limits the rate at which the ledger decodes records."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ class DecodingAllowance:
         self._at_ms = 0.0
 
     def refill(self, now_ms: float) -> None:
-        """Refill the decoding budget according to the elapsed time."""
+        """Refill the token bucket that limits how many records are decoded, based on the elapsed time."""
         if now_ms > self._at_ms:
             self._left = min(DECODED_BURST_MAX, self._left + (now_ms - self._at_ms) * DECODED_PER_MS)
             self._at_ms = now_ms
 
     def take(self, records: int) -> bool:
-        """Try to reserve enough of the decoding budget to decode ``records`` records. Return whether the reservation succeeded."""
+        """Try to reserve capacity for decoding ``records`` records, and return whether the reservation succeeded."""
         if records > self._left:
             return False
         self._left -= records
@@ -74,7 +74,7 @@ class Sent:
         return ATTEMPT_BYTES + len(self.attempt.batch) + FINGERPRINT_BYTES * len(self.prints or ())
 
     def decode(self, allowance: DecodingAllowance) -> None:
-        """Decode the batch into record fingerprints, if possible, and release the raw bytes."""
+        """Compute a hash of each record in the batch, if possible, and then release the raw bytes."""
         batch = self.attempt.batch
         header = read_header(batch)
         if header.size_bytes > len(batch):

@@ -10,7 +10,9 @@ from typing import NamedTuple
 
 
 class OffsetSpan(NamedTuple):
-    """The half-open offset range from ``start`` to ``end``. ``size`` is the number of offsets in this range that belong to the set."""
+    """A half-open range in a set of offsets. The range may have gaps, so ``size`` gives the number of offsets that are actually in the
+    set.
+    """
 
     start: int
     end: int
@@ -41,7 +43,7 @@ class Spans:
 
     @property
     def whole(self) -> OffsetSpan:
-        """A single span that covers the whole set, which must not be empty."""
+        """A single offset range that covers the whole set. The set must not be empty."""
         return OffsetSpan(self._starts[0], self._ends[-1], self.size, self._times[0])
 
     def add(self, runs: Sequence[int]) -> int:
@@ -61,7 +63,7 @@ class Spans:
         return self.size - before
 
     def _insert(self, start: int, end: int, at_ms: int) -> None:
-        """Add the parts of an offset range that are not already covered by an existing span.
+        """Add the parts of an offset range that are not already stored.
 
         Ranges can overlap, because an idempotent retry is acknowledged with the offsets of the original batch.
         """
@@ -80,8 +82,8 @@ class Spans:
         return self._starts, self._ends, self._sizes, self._times
 
     def since(self, offset: int) -> Iterator[OffsetSpan]:
-        """Yield the spans from an offset onward, merging adjacent spans. If the offset falls inside a span, the size reported for that span
-        is a lower bound.
+        """Yield the offset ranges from ``offset`` onward, merging adjacent ranges. If ``offset`` falls inside a range, the size reported
+        for that range is a lower bound.
         """
         joined: OffsetSpan | None = None
         for at in range(bisect_right(self._ends, offset), len(self)):
@@ -98,15 +100,15 @@ class Spans:
             yield joined
 
     def is_approximate_at(self, offset: int) -> bool:
-        """Whether the count of offsets below ``offset`` is only an estimate. This happens when ``offset`` falls inside a merged span that
-        has gaps.
+        """Whether the count of offsets below ``offset`` is only an estimate. This happens when ``offset`` falls inside a range that was
+        formed by merging non-contiguous ranges.
         """
         at = bisect_right(self._ends, offset)
         return at < len(self) and self._starts[at] < offset and self._sizes[at] < self._ends[at] - self._starts[at]
 
     def shrink(self, spans_max: int) -> None:
-        """Reduce the number of offset spans. First merge old spans that are contiguous. If more than half of the spans remain, also merge
-        pairs of spans that have a gap between them.
+        """Reduce the number of stored offset ranges. First merge old ranges that are contiguous. If more than half of the ranges remain,
+        also merge pairs that have a gap between them.
         """
         old = len(self) - spans_max // 2
         merged: list[list[int]] = []

@@ -20,20 +20,23 @@ from kafkalab.engine.telemetry.ledger import (
 )
 
 _Acknowledged = tuple[int, Writer, int, int]
-"""An acknowledged range, as (partition, writer, start offset, end offset)."""
+"""A range of acknowledged records, as (partition, producer, start offset, end offset)."""
 
 
 class LedgerCount(int):
-    """A record count that also stores the records' offsets. An exact count is displayed as ``5``, and a lower bound as ``at least 5``."""
+    """A record count, together with the offsets of the counted records. An exact count is displayed as ``5``, and a lower bound as ``at
+    least 5``.
+    """
 
     is_lower_bound: bool
     """Whether the count is only a lower bound. This is the case when the brokers cannot determine the exact number."""
     entries: tuple[LedgerEntry, ...]
-    """The ledger entries behind this count, with their offset ranges and causes. The count of acknowledged records has no entries."""
+    """The ledger entries that make up this count, with their offset ranges and causes. Empty for the count of acknowledged records."""
     ranges: Mapping[int, tuple[range, ...]]
     """The offset ranges of the counted records, keyed by partition.
 
-    After a long run, the oldest ranges are omitted or merged. A merged range may include offsets that were not counted.
+    If the cluster has been running for a long time, the oldest ranges are omitted or merged. A merged range may include offsets that were
+    not counted.
     """
 
     def __new__(
@@ -70,7 +73,9 @@ def _ranges(found: Iterable[tuple[int, int, int]]) -> dict[int, tuple[range, ...
 
 
 def in_words(counts: Mapping[str, object]) -> str:
-    """Format a ledger's record counts as text, such as ``9 acknowledged, at least 0 lost``. Other values are omitted."""
+    """Format the ledger's record counts as text, such as ``9 acknowledged, at least 0 lost``. Values that are not a :class:`LedgerCount`
+    are skipped.
+    """
     return ", ".join(f"{value} {name.replace('_', ' ')}" for name, value in counts.items() if isinstance(value, LedgerCount))
 
 
@@ -93,7 +98,7 @@ class ProducerLedger:
     lost: LedgerCount
     """Acknowledged records that are not in the current leader's log."""
     duplicated: LedgerCount
-    """Extra copies of records that producer retries added to the log."""
+    """The number of duplicate records in the log that were caused by producer retries."""
     reordered: LedgerCount
     """Records that were appended after a newer record because of a retry."""
     in_doubt: LedgerCount

@@ -30,7 +30,7 @@ class Writer(NamedTuple):
 
     @classmethod
     def of(cls, fact: WrittenRuns | Attempt | Rejection | LedgerEntry | ProducerCounts) -> Writer:
-        """Return the producer that a broker report, ledger entry or record count refers to."""
+        """Return the producer identity (client id and application) for the given item."""
         return cls(fact.client_id, fact.application or fallback_name(fact.client_id))
 
 
@@ -50,11 +50,13 @@ class TopicTotals:
 
     def __init__(self) -> None:
         self.written: Counter[tuple[Writer, str]] = Counter()
-        """Record counts, keyed by (writer, counter name)."""
+        """Record counts, keyed by (producer, counter name)."""
         self.limits: set[tuple[Writer, LedgerLimit]] = set()
-        """A (producer, reason) pair means that the producer's record counts are only lower bounds, and explains why."""
+        """(producer, reason) pairs for the producers whose record counts are only lower bounds."""
         self._shares: dict[str, Counter[GroupShare]] = {}
-        """For each group, maps a ``GroupShare`` value to the number of partitions that have that value."""
+        """Each partition contributes a ``GroupShare`` to a group's record counts. This counts the partitions with each distinct
+        contribution, per group.
+        """
         self._fetched: dict[str, dict[int, tuple[int, int, int]]] = {}
         """The fetched offset ranges, keyed by group and then by partition."""
 
@@ -82,7 +84,7 @@ class TopicTotals:
             del self._shares[group]
 
     def level(self) -> LedgerLevel:
-        """Return the topic's current record counts as a telemetry gauge."""
+        """Return the topic's current record counts in the form that is published as telemetry."""
         limits: dict[Writer, list[LedgerLimit]] = {writer: [] for writer, _ in self.written}
         for writer, limit in sorted(self.limits):
             limits.setdefault(writer, []).append(limit)

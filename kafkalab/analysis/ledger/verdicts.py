@@ -18,8 +18,8 @@ from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate
 class CaseVerdict(NamedTuple):
     """Describes what happened to a sequence of records after an attempt to produce them failed.
 
-    The result contains ledger entries, along with corrections to the acknowledgements that the brokers reported. Each correction is a
-    (leader epoch, offset) pair.
+    The result contains ledger entries. It also lists the records for which the acknowledgement reported by the broker needs correcting, as
+    (leader epoch, offset) pairs.
     """
 
     entries: list[LedgerEntry]
@@ -28,7 +28,7 @@ class CaseVerdict(NamedTuple):
     response.
     """
     excused: list[tuple[int, int]]
-    """The log positions of record copies that are no longer in the log but do not count as lost."""
+    """The log positions of copies that have disappeared from the log without being considered lost."""
 
 
 def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:

@@ -22,7 +22,7 @@ STREAMS_MAX: Final = 256
 CASES_MAX: Final = 1_000
 """The maximum number of ``FailedRun`` entries to keep per partition. Each entry describes records for which a produce attempt failed.
 
-The records of an evicted entry are still counted, according to the entry's last known outcome.
+When an entry is evicted, its records are still counted under their last known outcome.
 """
 
 _Ranges = dict[tuple[Writer, int], list[tuple[int, int]]]

@@ -29,7 +29,7 @@ class About:
     source: str = ""
     """The origin of the recording: ``window``, ``Lab``, ``pytest``, or a command such as ``serve``."""
     title: str = ""
-    """The name of the cluster, test, scenario or seed."""
+    """The name of what was recorded: a cluster, a test, a scenario or a simulation seed."""
     version: str = __version__
     cluster_id: str = ""
     bootstrap_servers: str = ""

@@ -27,7 +27,7 @@ class BlockKind(bytes, Enum):
     LAYOUTS = b"L"
     ABOUT = b"A"
     STATE = b"S"
-    """A snapshot of the cluster state that results from all earlier frames. The snapshot is read only if those frames are no longer in the
+    """A snapshot of the cluster state after all earlier frames have been applied. It is read only if those frames are no longer in the
     recording.
     """
     FRAMES = b"F"

@@ -1,4 +1,6 @@
-"""Reads and writes recording files: a line with the format version, followed by blocks. See the manual's page on recordings."""
+"""Reads and writes recording files. A file starts with a line that gives the format version, followed by a sequence of data blocks. See the
+manual's page on recordings.
+"""
 
 from __future__ import annotations
 
@@ -92,7 +94,7 @@ def is_recording(path: Path) -> bool:
 
 
 def path_of_part(path: Path, name: str) -> Path:
-    """Add a run's name to a recording path, so that each run gets its own file. For example, ``audit.kafkalab`` becomes
+    """Append ``name`` to a recording's file name, so that each test run gets its own file. For example, ``audit.kafkalab`` becomes
     ``audit-NAME.kafkalab``.
     """
     return path.with_name(f"{path.stem}-{name}{path.suffix}")
@@ -172,14 +174,16 @@ def wrap_write_errors(path: Path) -> Iterator[None]:
 
 def about_block(about: About) -> Block:
     """Build the block that holds a recording's metadata. If a file has several metadata blocks, the last block wins."""
-    # Convert the title to a plain string that can be encoded as UTF-8. The original may contain invalid characters from the command line,
-    # or may be a translatable string that holds a cluster name from the UI.
+    # Convert the title to a plain ``str`` that can be encoded as UTF-8. A title from the command line may contain invalid characters, and a
+    # cluster name from the UI may be a translatable string.
     title = about.title.encode(errors="replace").decode()
     return make_block(BlockKind.ABOUT, msgspec.msgpack.encode(replace(about, title=title)))
 
 
 def storable(block: Block, layouts: Layouts | None, *, contents: bool) -> Block:
-    """Convert a block of telemetry frames to this version's field layouts. Record contents are removed unless ``contents`` is true."""
+    """Re-encode a block of telemetry frames in the format that this KafkaLab version uses. Record contents are removed unless ``contents``
+    is true.
+    """
     if layouts is None and (contents or not may_contain_record_data(block.unpack())):
         return block
     frames = decode_frames(block.unpack(), layouts, -math.inf, math.inf)

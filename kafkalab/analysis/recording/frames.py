@@ -37,7 +37,7 @@ _SHORT_FORMAT: Final = re.compile(r"[<>^]?[-+]?\d{0,2}[,_]?(\.\d{1,2})?[a-z%]?")
 
 
 class RecordedFrame(NamedTuple):
-    """The result of one poll of the telemetry hub."""
+    """The telemetry collected in one poll of the :class:`TelemetryHub`."""
 
     events: Sequence[Event]
     levels: Mapping[LevelKey, Level | None]
@@ -49,7 +49,7 @@ class _StoredFrame(msgspec.Struct, array_like=True):
     at_ms: Annotated[float, msgspec.Meta(ge=0, le=TIME_MAX_MS)]
     dropped: int
     events: list[tuple[str, msgspec.Raw]]  # (class name, encoded event) pairs
-    levels: list[tuple[str, msgspec.Raw]]  # gauge keys and values, grouped by key class name
+    levels: list[tuple[str, msgspec.Raw]]  # telemetry keys and their values, grouped by the name of the key's class
 
 
 def _plain(value: object) -> object:
@@ -129,7 +129,7 @@ def decode_frames(
 ) -> Iterator[RecordedFrame]:
     """Decode an array of frames, skipping frames outside the given time range.
 
-    :param layouts: the field layouts of the version that wrote the frames; None for the current layouts.
+    :param layouts: the field layouts used by the KafkaLab version that wrote the frames, or None to use the current layouts.
     """
     try:
         frames = _FRAMES.decode(data)
@@ -154,7 +154,7 @@ def decode_frames(
 
 
 def _items(name: str, raw: msgspec.Raw, layouts: Layouts | None) -> list[Any]:
-    """Decode the (key, value) pairs for one gauge key class."""
+    """Decode the telemetry (key, value) pairs whose keys belong to the named class."""
     kind, decoder = _item_type(name)
     if layouts is None:
         # Try direct decoding first. It is twice as fast as the fallback, but cannot handle translatable strings.

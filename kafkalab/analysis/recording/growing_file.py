@@ -33,9 +33,7 @@ BYTES_PER_MS: Final = 128
 Requests over the limit stay in the capture buffer. They are written when the file is closed, unless they have been evicted by then.
 """
 KEPT_SHARE: Final = 2 / 3
-"""The fraction of the data to keep when the telemetry frames or the requests in a file reach their size limit. The oldest data is
-dropped.
-"""
+"""The fraction of a file's telemetry frames or requests to keep once they reach their size limit. The oldest data is dropped."""
 
 
 class GrowingFile:

@@ -1,4 +1,4 @@
-"""Records a headless cluster, either directly to a file or in memory for saving later."""
+"""Records a headless cluster's activity. The recording is either written directly to a file or kept in memory to be saved later."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _log = logging.getLogger("kafkalab.recording")
 POLL_MS: Final = 250.0
 EVENTFUL_POLL_MS: Final = 50.0
 EVENTFUL_MS: Final = 2_000.0
-"""How long to keep recording every gauge update after an event occurs."""
+"""How long after an event every telemetry update is recorded."""
 WRITE_INTERVAL_MS: Final = 1_000.0
 """The interval between writes to the recording file. If the process is killed, at most one write interval plus one poll interval of data is
 lost.
@@ -38,7 +38,7 @@ def _wall_ms() -> float:
 
 
 class Recorder:
-    """Records a hub's telemetry, starting as soon as the recorder is created. Thread-safe.
+    """Records the telemetry from a :class:`TelemetryHub`. Recording starts as soon as this object is created. Thread-safe.
 
     :param path: the output file. If omitted, use :meth:`snapshot` to get the recording.
     :param now_ms: the clock for frame timestamps. With a virtual clock, call :meth:`poll` instead of :meth:`start`.
@@ -77,7 +77,7 @@ class Recorder:
             self._poll()
 
     def note(self, event: Event) -> None:
-        """Record an event that was not published through the telemetry hub. Any pending telemetry is recorded first."""
+        """Record an event that was not published through the :class:`TelemetryHub`. Any pending telemetry is recorded first."""
         with self._guarded():
             self._poll(event)
         self._woken.set()

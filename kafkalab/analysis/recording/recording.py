@@ -32,8 +32,8 @@ open.
 BLOCK_BYTES: Final = 256_000
 STATES_PER_TIME: Final = 30
 STATES_PER_SIZE: Final = 16
-"""The minimum number of state snapshots in a recording that has reached its size limit. Each eviction drops the data between the two oldest
-snapshots, which is about 1/N of a recording with N snapshots.
+"""The minimum number of state snapshots in a recording that has reached its size limit. To free space, the data between the two oldest
+snapshots is dropped. With N snapshots, that is about 1/N of the recording.
 """
 
 
@@ -142,15 +142,13 @@ class Recording:
             yield from decode_frames(data, self.layouts, after_ms, until_ms)
 
     def events(self, after_ms: float = -math.inf, until_ms: float = math.inf) -> Iterator[Event]:
-        """The events in a time range. Faster than :meth:`frames`, because gauges are not decoded."""
+        """The events in a time range. Faster than :meth:`frames`, because it does not decode the recorded state updates."""
         for data in self._unpacked(after_ms, until_ms):
             for frame in decode_frames(data, self.layouts, after_ms, until_ms, with_levels=False):
                 yield from frame.events
 
     def read_requests(self, cursor: Cursor) -> RingUpdate:
-        """Return the captured requests that were loaded from the file. This has the same interface as ``read_requests`` on the cluster
-        host.
-        """
+        """Return the captured requests that were loaded from the file. This has the same interface as ``ClusterHost.read_requests``."""
         update = self.requests or _NO_REQUESTS
         return update._replace(finished=(), topic_names={}) if cursor == update.cursor else update
 

@@ -31,15 +31,17 @@ original size when it is read.
 """
 
 Entry = tuple[int, int, RowChunk]
-"""A chunk of captured requests, as (sequence number, queue in the capture buffer, chunk)."""
+"""A (sequence number, queue, chunk) tuple for a chunk of captured requests. ``queue`` identifies the chunk's queue in the capture
+buffer.
+"""
 
 
 class StoredRequests(NamedTuple):
-    """The contents of one request block."""
+    """The captured requests stored in one block of a recording file."""
 
     chunks: Sequence[RowChunk]
     topic_names: Mapping[uuid.UUID, str]
-    left_out: int  # The number of rows that were omitted. Negative if this block supplies rows that were omitted earlier
+    left_out: int  # The number of captured requests that were omitted. Negative if this block adds requests that were omitted earlier
 
 
 def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entry], list[Entry]]:
@@ -58,8 +60,8 @@ def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entr
     taken: list[Entry] = []
     left: list[Entry] = []
     for entry in reversed(entries):
-        # Take a chunk as long as its queue has any budget left, even if the chunk does not fit. Otherwise, large chunks would never be
-        # written.
+        # Include a chunk if any of its queue's byte budget remains, even if the chunk exceeds the remainder. Otherwise, large chunks would
+        # never be written.
         (taken if shares[entry[1]] > 0 else left).append(entry)
         shares[entry[1]] -= size_of(entry[2:])
     return taken[::-1], left[::-1]
@@ -77,7 +79,7 @@ def still_waiting(update: RingUpdate) -> list[RowChunk]:
 
 
 def request_blocks(requests: StoredRequests) -> Iterator[Block]:
-    """Encode requests as blocks. Yields nothing if there is nothing to store."""
+    """Encode captured requests as blocks for a recording file. Yields nothing if there is nothing to store."""
     chunks, topic_names, left_out = requests
     some: list[RowChunk] = []
     size_bytes = 0
@@ -151,7 +153,7 @@ def _is_known(api_key: int, version: int, *, is_answered: bool, is_zookeeper: bo
         return api_key in zookeeper_names()[0]
     if (spec := API_SPECS.get(api_key)) is None:
         return api_key in (OPENED, CLOSED) and not is_answered
-    # If a request's version is too new, the broker does not respond. The only exception is ApiVersions.
+    # The broker does not respond to a request whose version is too new, unless it is an ApiVersions request.
     return spec.oldest_version <= version and (version <= spec.max_version or api_key == ApiKey.API_VERSIONS or not is_answered)
 
 

@@ -1,4 +1,4 @@
-"""Summarizes the cluster state in one snapshot frame. When old frames are dropped from a recording, the snapshot takes their place."""
+"""Builds a snapshot of the cluster state. When the oldest telemetry is dropped from a recording, this snapshot takes its place."""
 
 from __future__ import annotations
 
@@ -18,13 +18,15 @@ _STATE_EVENTS: Final = frozenset(
         *(ContactMade, ContactLost, StarvationBegan, StarvationEnded, EnsembleLeaderElected),
     }
 )
-"""Events that report state changes that no gauge tracks, such as a node going down. For each node, the latest event of each class is
-kept.
+"""The event classes for state changes that cannot be read from any metric, such as a node going down. For each node, the latest event of
+each class is kept.
 """
 
 
 class FoldedState:
-    """The accumulated cluster state: all gauge values, and the events that are still relevant."""
+    """The cluster state that results from replaying recorded frames. It contains all gauge values and the events that are still
+    relevant.
+    """
 
     def __init__(self) -> None:
         self._levels: dict[LevelKey, Level | None] = {}
@@ -32,7 +34,7 @@ class FoldedState:
         self._dropped = 0
 
     def fold(self, frame: RecordedFrame) -> None:
-        """Apply a frame to the state."""
+        """Update the state with the telemetry in one recorded frame."""
         for event in frame.events:
             if type(event) in _STATE_EVENTS:
                 subject = (type(event), getattr(event, "broker_id", event.node_id))
@@ -44,5 +46,5 @@ class FoldedState:
         self._dropped = frame.dropped
 
     def frame(self, at_ms: float) -> RecordedFrame:
-        """Return the state as one frame, preserving event order."""
+        """Return the state as a single :class:`RecordedFrame`, with the events in their original order."""
         return RecordedFrame(list(self._events.values()), self._levels, self._dropped, at_ms)

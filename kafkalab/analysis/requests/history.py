@@ -26,7 +26,7 @@ MEMBERSHIPS_MAX: Final = 10_000
 class HistoryChange(NamedTuple):
     """The changes that one update made to the request history."""
 
-    finished: list[Row]  # each row is reported once, when it finishes
+    finished: list[Row]  # newly completed requests; each is reported only once
     has_dropped: bool  # rows were evicted from the history
 
 
@@ -61,8 +61,8 @@ class RequestHistory:
     def kept(self, rows: Iterable[Row]) -> list[Row]:
         """Return the given completed requests, except for any that the capture buffer has evicted."""
         floor_of, names = self._floors.get, self._topic_names
-        # Also drop the rows from before the capture was last cleared. Clearing creates a new table of topic names, so those rows still
-        # refer to an old table.
+        # Also drop the requests that were captured before the buffer was last cleared. They are recognized by their topic name table, which
+        # is replaced each time the buffer is cleared.
         return [row for row in rows if (origin := row.origin).sequence > floor_of(origin.queue, 0) and origin.topic_names is names]
 
     def update(self, update: RingUpdate) -> HistoryChange:

@@ -92,7 +92,7 @@ class PartitionFacts:
 
 
 def batches_in(record_set: bytes) -> tuple[list[KeptBatch], bool]:
-    """Return the batches whose headers were captured, and whether additional batches were lost to truncation.
+    """Return the batches whose headers were captured, and whether more batches are missing because the capture was truncated.
 
     An incomplete final batch is ignored, which matches the behavior of Kafka clients.
     """
@@ -108,7 +108,9 @@ def batches_in(record_set: bytes) -> tuple[list[KeptBatch], bool]:
 
 
 def partitions_of(row: Row) -> list[PartitionFacts]:
-    """Return the partitions in a produce, fetch, offset commit or offset lookup request, or an empty list for other rows."""
+    """Return the partitions in a produce, fetch, offset commit or offset lookup request. Return an empty list for any other captured
+    entry.
+    """
     return partitions_in(row, row.decoded_request, row.decoded_response) if row.api_key in _READERS else []
 
 

@@ -3,7 +3,7 @@
 All terms must match, with two exceptions: multiple API names are combined with OR, and so are terms that have the same key. ``!`` negates a
 term, a comma separates alternatives, and ``*`` matches any text.
 
-Terms that require decoding a message are evaluated last. These are the terms that test message fields, records, or any error after the
+Terms are evaluated last if they require decoding the message. Decoding is needed to check message fields, records, or errors other than the
 first one in a response.
 """
 
@@ -310,7 +310,7 @@ def _field_term(key: str, sign: str, text: str) -> _Term:
 
 
 def _cached_by_prefix(test: Test, name: str, sides: Sequence[bool]) -> Test:
-    """Cache the predicate's result for a top-level field such as ``acks``.
+    """Cache the results of a predicate that tests a top-level request field, such as ``acks``.
 
     The cache key is the first part of the encoded request. Those bytes rarely change between requests from the same client.
     """

@@ -20,11 +20,12 @@ BATCHES_MAX: Final = 1_000
 class RetryFinder:
     """Finds retried batches by scanning completed Produce requests in order.
 
-    Offsets are compared only for the same leader, because a new leader may not have the original batch.
+    A retry's offset is compared with the original offset only if both requests went to the same leader. A new leader may not have the
+    original batch.
     """
 
     def __init__(self) -> None:
-        # The offset of each batch whose response was lost, keyed by node, application, client id, partition and batch.
+        # The offsets of batches whose Produce response was lost. The key is (node, application, client id, partition, batch).
         self._offsets: dict[tuple[object, ...], int] = {}
         self._rows_left: dict[tuple[int, str, str], int] = {}
 

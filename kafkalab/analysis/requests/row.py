@@ -1,5 +1,5 @@
-"""Defines the rows of a capture. Each row is either a request and its response, or a connection open or close event. Messages are decoded
-on access.
+"""Defines the entries in a request capture. Each entry is either a request with its response, or the opening or closing of a connection.
+Messages are decoded on access.
 """
 
 from __future__ import annotations
@@ -34,11 +34,11 @@ _NOTHING_RARE: Final = Rare()
 _API_NAMES: Final = {int(key): spec.name for key, spec in API_SPECS.items()}
 
 Sender = tuple[str, str, str]
-"""A client's application, instance and client id."""
+"""Identifies a client as (application, application instance, client id)."""
 
 
 def zookeeper_names() -> tuple[Mapping[int, str], Mapping[int, str]]:
-    """Return the ZooKeeper request names and error names, keyed by the numeric codes used in rows."""
+    """Return the names of ZooKeeper requests and errors, keyed by the numeric codes stored in captured requests."""
     # Imported here, so that a KRaft cluster loads no ZooKeeper code.
     from kafkalab.engine.capture.zookeeper import API_NAMES, ERROR_NAMES
 
@@ -75,7 +75,7 @@ class Timing(NamedTuple):
     throttled_ms: float  # time for which the connection was muted by a quota
     handling_ms: float  # time in the handler; for a Produce request, this is the log append
     waiting_ms: float  # time spent waiting for replication, records, other members or the controller
-    rule_ms: float  # time held or delayed by a fault rule
+    rule_ms: float  # how long a fault injection rule held or delayed the request
 
 
 class Message(NamedTuple):
@@ -263,8 +263,8 @@ class Row:
     def concerned_groups(self) -> tuple[str, ...]:
         """The consumer groups that this request relates to.
 
-        A Fetch request has no group id, so use the groups that its sender belongs to. Include a group if the client reads one of the
-        fetched topics as a member of that group. Also include any group whose topics are not known yet.
+        A Fetch request has no group id, so the groups are inferred from the client's memberships. A group is included if the client
+        consumes one of the fetched topics in that group, or if the group's topics are not known yet.
         """
         if self.api_key != ApiKey.FETCH:
             return self._rare.groups
@@ -273,11 +273,11 @@ class Row:
 
     @property
     def duplicates(self) -> list[Duplicate]:
-        """The batches in this Produce request that are resends of earlier batches."""
+        """The batches in this Produce request that the producer has sent before."""
         return list(map(Duplicate._make, self._rare.duplicates))
 
     def mark_duplicate(self, topic: str, partition: int, earlier_offset: int) -> None:
-        """Mark a batch as a duplicate. The request history calls this before it publishes the row."""
+        """Mark a batch as a duplicate. Called before the captured request is made visible to readers."""
         self._rare = self._rare._replace(duplicates=(*self._rare.duplicates, (topic, partition, earlier_offset)))
 
     @property

@@ -75,7 +75,7 @@ def _writes(
 
 
 def records_of(rows: Iterable[Row], entry: LedgerEntry) -> Iterator[SentRecord]:
-    """Yield a ledger entry's records from the batches that were fully captured."""
+    """Yield the records that a ledger entry refers to. Records are read only from batches that were captured in full."""
     for _, facts in appends_of(rows, entry):
         for record in facts.records():
             if entry.start_offset <= (offset := facts.offset + record.offset) < entry.end_offset:

@@ -31,11 +31,11 @@ HEADERS_SHOWN_MAX: Final = 100
 
 
 class ByteRun(NamedTuple):
-    """A contiguous block of bytes that a batch's fields point into."""
+    """A contiguous block of bytes from a record batch. Fields refer to byte ranges within the block."""
 
     title: str
     data: bytes
-    start: int  # address of the first byte, as used in field ranges
+    start: int  # the position of the first byte, in the same coordinates as the fields' byte ranges
     origin: int  # file position of the first byte
 
 

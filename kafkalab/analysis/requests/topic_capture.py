@@ -48,7 +48,7 @@ class _Requests(Generic[T]):
 class TopicCapture:
     """Collects the captured requests for one topic.
 
-    :param keeps_all: keep all requests instead of only the newest, so that any earlier time can be queried.
+    :param keeps_all: keep all requests instead of only the newest, so that callers can look up requests from any point in time.
     """
 
     def __init__(self, topic: str, *, keeps_all: bool = False) -> None:

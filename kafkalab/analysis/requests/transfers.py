@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 
 class Content(NamedTuple):
-    """A short prefix of a record's key and value."""
+    """The first few bytes of a record's key and value."""
 
     key: bytes | None
     value: bytes | None

@@ -312,7 +312,9 @@ def _offsets(ranges: Any, say: Voice) -> str:
 
 
 def _request_share(row: Row, request: ShareFetchRequest | ShareAcknowledgeRequest, say: Voice) -> str:
-    """Summarize a share request, such as ``jobs-0 @ 4–5 accept``, using the protocol's acknowledgement names."""
+    """Summarize a ShareFetch or ShareAcknowledge request, for example as ``jobs-0 @ 4–5 accept``. Acknowledgement types are named as in the
+    protocol.
+    """
     acknowledged = (
         f"{name_of_topic(row, topic)}-{part.partition_index} @ {_offsets(batch, say)} "
         + "/".join(_ACKNOWLEDGEMENTS.get(kind, str(kind)) for kind in dict.fromkeys(batch.acknowledge_types))

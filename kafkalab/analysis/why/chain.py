@@ -26,7 +26,7 @@ _NOTHING: Final = Thing()
 
 @dataclass(frozen=True, slots=True)
 class ChainStep:
-    """One step in a causal chain: either a recorded fact, or a note that a cause was not recorded."""
+    """One step in a chain of causes. It either describes something that was recorded, or notes that the cause was not recorded."""
 
     at_ms: float
     headline: str

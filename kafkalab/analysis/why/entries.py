@@ -24,7 +24,7 @@ _WITHOUT_RESPONSE: Final = frozenset({Effect.DROP_REQUEST, Effect.DROP_RESPONSE,
 
 
 def trace_entry(tracer: Tracer, entry: LedgerEntry) -> None:
-    """Extend the causal chain with the broker actions that led to a ledger entry, and with the causes of those actions."""
+    """Add the broker actions that led to a ledger entry to the chain of causes. Also add the events that triggered those actions."""
     facts = _EntryChainBuilder(tracer, entry)
     {
         "lost": facts.lost,
@@ -37,7 +37,7 @@ def trace_entry(tracer: Tracer, entry: LedgerEntry) -> None:
 
 
 def offsets_words(entry: LedgerEntry, say: Voice) -> str:
-    """Format an entry's offsets as an inclusive range, such as ``8–12``."""
+    """Format a ledger entry's offsets as an inclusive range, such as ``8–12``."""
     return "–".join(map(say.number, dict.fromkeys((entry.start_offset, entry.end_offset - 1))))
 
 
@@ -77,7 +77,9 @@ class _EntryChainBuilder:
         self._tracer.add(ChainStep(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason, request=request))
 
     def _last_step(self) -> LedgerStep:
-        """Return the ledger entry's ``step``, with its timestamp moved forward if necessary so that it sorts last in the causal chain."""
+        """Return the ledger entry's ``step``. If necessary, its timestamp is increased so that it sorts after all the steps that led to
+        it.
+        """
         own = self._entry.step
         return own._replace(at_ms=max([own.at_ms, *(step.at_ms for step in self._tracer.chain().steps)]))
 
@@ -193,7 +195,7 @@ class _EntryChainBuilder:
         self._add_entry_step(headline, step=self._last_step(), reason=reason, request=self._request(entry.step))
 
     def _trace_failure(self, attempt: LedgerStep) -> None:
-        """Add steps to the causal chain that explain why a produce attempt did not get a successful response."""
+        """Explain why a produce attempt did not get a successful response, and add the causes to the causal chain."""
         tracer, history, say, entry = self._tracer, self._history, self._say, self._entry
         failed_ms = max(entry.failed_ms, attempt.at_ms)
         span = attempt.at_ms, failed_ms
@@ -204,7 +206,7 @@ class _EntryChainBuilder:
             return fits and is_same_client and (hit.api, hit.node_id) == ("Produce", attempt.node_id)
 
         # The ledger and the fault rule record slightly different times for the same request, so widen the search window. Then adjust the
-        # time of the rule's event so that it sorts before the failure. If the rule affects the response, the event must also sort after the
+        # time at which the rule fired so that it precedes the failure. If the rule affects the response, that time must also follow the
         # append.
         hits = history.find(RuleHit, span[0] - SAME_COMMIT_TOLERANCE_MS, failed_ms + SAME_COMMIT_TOLERANCE_MS, is_cause)
         causes: list[ev.Event] = [
@@ -282,8 +284,8 @@ class _EntryChainBuilder:
         headline = say.trn(
             "{n} record was never delivered to {group}", "{n} records were never delivered to {group}", entry.records, group=entry.group
         )
-        # Force this step to sort last. The ledger may record a deletion or offset reset with an earlier timestamp than the corresponding
-        # event.
+        # Always list this step last. Sorting by time is not enough, because the ledger's timestamp for a deletion or offset reset can be
+        # earlier than the timestamp of the event itself.
         self._add_entry_step(headline, step=self._last_step(), reason=text)
 
     def _truncating_election(self) -> ev.PartitionChanged | None:

@@ -29,9 +29,7 @@ _SETTINGS: Final = {
 
 
 def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
-    """Add steps to the causal chain that explain why a broker last returned this error. Nothing is added if the request itself was at
-    fault.
-    """
+    """Add steps that explain why a broker most recently returned this error. Nothing is added if the request itself was at fault."""
     numbers, history, at_ms, error = dict(given.numbers), tracer.history, given.last_ms, given.error
 
     def ids(name: str) -> tuple[int, ...]:

@@ -37,10 +37,10 @@ def absences(history: EventHistory, node_id: int, since_ms: float, until_ms: flo
 def link_faults(
     history: EventHistory, node_id: int, peers: Collection[int] | None, since_ms: float, until_ms: float
 ) -> list[ev.LinkCut | ev.LinkImpaired]:
-    """Return the link faults between a node and its peers during a time range. If ``peers`` is None, all other nodes are considered.
+    """Return the network faults between a node and its peers during a time range. If ``peers`` is None, all other nodes are considered.
 
-    If the link to a peer is cut, the result includes all of the node's other cut links too. Together, these cuts may have isolated the
-    node.
+    If the network link to a peer is blocked, the result also includes the node's other blocked links, because together they may have
+    isolated the node.
     """
 
     def lasts(fault: ev.LinkCut | ev.LinkImpaired) -> bool:

@@ -1,4 +1,4 @@
-"""Stores the events from which causal chains are built."""
+"""Stores past events so that their causes can be traced."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Follows events back to their causes, and collects them as a chain."""
+"""Traces events back to their causes and builds a causal chain."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ SAME_COMMIT_TOLERANCE_MS: Final = 1_000.0
 times can differ on a busy machine.
 """
 STEPS_MAX: Final = 40
-"""Tracing stops once a chain reaches this number of steps."""
+"""The maximum number of steps to trace in a chain of causes."""
 _UNCLEAN: Final = "unclean.leader.election.enable"
 _MEMBER_APIS: Final = frozenset(api_names_with(ApiRole.HEARTBEAT, ApiRole.MEMBERSHIP)) - {"LeaveGroup"}
 _BEGINS_REBALANCE: Final = frozenset({"PreparingRebalance", "Assigning", "NotReady"})
@@ -66,12 +66,12 @@ class Tracer:
         return Chain(tuple(steps))
 
     def add(self, step: ChainStep) -> None:
-        """Add a step to the causal chain. Use this for steps that have no telemetry event."""
+        """Add a step to the chain of causes. Use this method for steps that have no corresponding telemetry event."""
         if all(step != known for _, known in self._steps):
             self._steps.append((min(step.at_ms, self._effect_ms), step))
 
     def missing(self, at_ms: float, sentence: str) -> None:
-        """Extend the causal chain with a note saying that a cause was not recorded."""
+        """Add a note to the explanation, saying that a cause was not recorded."""
         self.add(ChainStep(at_ms, sentence, is_missing=True))
 
     def tell(self, *events: ev.Event | None) -> None:
@@ -108,7 +108,8 @@ class Tracer:
                 self._partition_changed(event)
             case ev.BrokerFenced() if (ended := self._last_session(event)) is not None:
                 self.trace(ended)
-                # If the fenced broker was the controller, a new controller had to be elected first, so include that election.
+                # If the fenced broker was the controller, it could not be fenced until a new controller was elected. Include that election
+                # among the causes.
                 self.trace(
                     *history.find(zk.ControllerElectionStepped, ended.at_ms, event.at_ms, lambda election: election.step == "won")[-1:]
                 )
@@ -141,8 +142,8 @@ class Tracer:
     # --- nodes and rules ---------------------------------------------------------------------------
 
     def silence(self, node_id: int, peers: Collection[int] | None, since_ms: float, until_ms: float) -> None:
-        """Add steps to the causal chain that explain why a node was unreachable from its peers during a time range. If ``peers`` is None,
-        all other nodes are considered.
+        """Explain why a node was unreachable from its peers during a time range, and add the explanation to the chain of causes. If
+        ``peers`` is None, all other nodes are considered.
         """
         if not self.trace(*obstacles(self.history, node_id, peers, since_ms, until_ms)):
             self.missing(
@@ -150,7 +151,7 @@ class Tracer:
             )
 
     def rule(self, rule_id: int, at_ms: float) -> None:
-        """Extend the causal chain with the event that created or enabled a fault rule."""
+        """Add the event that created or enabled a fault rule to the chain of causes."""
         self.tell(self.history.latest(RuleChanged, at_ms, lambda event: event.rule_id == rule_id and event.change in ("added", "on")))
 
     def _quorum_leader_elected(self, event: ev.QuorumLeaderElected) -> None:
@@ -188,7 +189,9 @@ class Tracer:
         return {started.node_id for started in self.history.find(ev.NodeStarted, where=lambda event: event.role == ZOOKEEPER)} or None
 
     def _last_session(self, fenced: ev.BrokerFenced) -> zk.ZkSessionEnded | None:
-        """Return the event for the end of a broker's ZooKeeper session. Only events since the broker last came online are considered."""
+        """Return the event that reports the end of a broker's ZooKeeper session. Events from before the broker last came online are
+        ignored.
+        """
         history, broker_id = self.history, fenced.broker_id
         back = history.latest(ev.BrokerUnfenced, fenced.at_ms - 1, lambda event: event.broker_id == broker_id)
         since_ms = -inf if back is None else back.at_ms
@@ -290,7 +293,9 @@ class Tracer:
     # --- groups ------------------------------------------------------------------------------------
 
     def rebalances(self, group_id: str, since_ms: float, until_ms: float) -> bool:
-        """Add the start and completion events of a group's rebalances within a time range. Return whether any were found."""
+        """Find a group's rebalances in a time range, and add their start and completion events to the causal chain. Return whether any were
+        found.
+        """
         history = self.history
         # Search slightly past the end of the range, because a group's state change is reported just after the corresponding rebalance step.
         states = history.find(ev.GroupStateChanged, since_ms, until_ms + SAME_COMMIT_TOLERANCE_MS, lambda event: event.group_id == group_id)

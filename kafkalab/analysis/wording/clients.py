@@ -31,7 +31,7 @@ HANDSHAKE_CAUSES: Final[dict[str, str]] = {
     "sasl_failed": translatable("login failed"),
     "timed_out": translatable("handshake not completed"),
 }
-"""Messages keyed by the values of ``security.failures.Reason``."""
+"""The message for each cause of a failed handshake. The keys are ``security.failures.Reason`` values."""
 
 
 def _handshake_failed(event: ev.HandshakeFailed, say: Voice) -> Words:

@@ -19,7 +19,7 @@ def _link_cut(event: ev.LinkCut, say: Voice) -> Words:
 
 
 def cut_off(event: ev.LinkCut, targets: Sequence[int], say: Voice) -> str:
-    """Return a single headline saying that one source can no longer reach any of ``targets``."""
+    """Return one message saying that the event's source can no longer reach any of ``targets``."""
     text = say.tr("{source} is isolated from {others}") if event.both_ways else say.tr("traffic from {source} to {others} is blocked")
     return text.format(source=say.parties([event.source]), others=say.parties(targets))
 

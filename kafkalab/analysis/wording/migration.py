@@ -38,7 +38,7 @@ def step_words(step: MigrationStep, node_ids: tuple[int, ...], say: Voice) -> st
 
 
 def state_words(state: DriverState, node_id: int, say: Voice) -> str:
-    """Describe a state of the migration driver on a controller."""
+    """Describe the state of a controller's migration driver."""
     return say.tr("{controller} {activity}").format(controller=say.node(node_id), activity=say.tr(STATE_TEXTS[state]))
 
 

@@ -17,7 +17,7 @@ _ELECTED: Final = {
     "unclean": translatable("unclean: {loss}"),
     "preferred": translatable("preferred replica"),
 }
-"""How a leader was elected."""
+"""A description of each way in which a leader can be elected."""
 
 
 def _created(event: ev.TopicCreated, say: Voice) -> Words:

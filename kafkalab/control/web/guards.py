@@ -1,4 +1,4 @@
-"""Request checks that protect a local HTTP server from web pages, other users and oversized input."""
+"""Checks requests to protect a local HTTP server against malicious web pages, other users and oversized input."""
 
 from __future__ import annotations
 

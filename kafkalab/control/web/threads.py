@@ -17,7 +17,7 @@ T = TypeVar("T")
 class CallThreads:
     """Runs each blocking call in its own daemon thread. With a thread pool, an unfinished call would keep the process from exiting.
 
-    :param noun: how error messages refer to these calls, for example ``waits``.
+    :param noun: the plural noun for these calls in error messages, for example ``waits``.
     """
 
     def __init__(self, limit: int, noun: str) -> None:

@@ -38,7 +38,7 @@ MESSAGES: Final = {
     ResourceType.CLUSTER: "Cluster authorization failed.",
     ResourceType.TRANSACTIONAL_ID: "Transactional Id authorization failed.",
 }
-"""Kafka's error messages. Only some responses include them."""
+"""Kafka's error messages for failed authorization. Not all response types include a message."""
 
 
 class Access:
@@ -118,12 +118,12 @@ class Access:
         self.refuse(request, field, refused, ERRORS[resource_type], message)
 
     def deny_unauthorized_topics(self, request: Any, operation: AclOperation, *, message: str | None = None) -> None:
-        """Apply :meth:`sift` to the request's ``topics`` field."""
+        """Reject each topic in the request's ``topics`` field for which the client is not authorized. See :meth:`sift`."""
         self.sift(request, "topics", operation, ResourceType.TOPIC, self.topic_name, message=message)
 
     def refuse(self, request: Any, field: str, items: list[Any], error: Errors, message: str | None = None) -> None:
-        """Reject individual items in a request. The items are removed from the request's list field, and each gets an error result built by
-        the API's ``error_response``.
+        """Reject individual items in a request by removing them from it. Each removed item gets an error result, which the API's
+        ``error_response`` builds.
         """
         if not items:
             return

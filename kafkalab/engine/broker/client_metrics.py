@@ -40,8 +40,8 @@ log = logging.getLogger(__name__)
 INSTANCES_KEPT_MAX: Final = 16_384
 """The maximum number of client instances to track. Above this limit, the instance that has been idle the longest is evicted."""
 INSTANCE_KEPT_MS: Final = 60_000
-"""The minimum time for which an idle client is kept. A client is evicted after this time or after three push intervals, whichever is
-longer.
+"""The minimum time that the broker keeps an idle client's state. The state is evicted after this time or after three push intervals,
+whichever is longer.
 """
 ACCEPTED_COMPRESSION: Final = (Codec.ZSTD, Codec.LZ4, Codec.GZIP, Codec.SNAPPY)
 """The accepted compression codecs, in order of preference. A client that supports none of them pushes uncompressed metrics."""

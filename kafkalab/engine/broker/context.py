@@ -129,7 +129,7 @@ class ResponseChannel(Protocol):
         """Like :meth:`send_response`, for an encoded response without the size prefix."""
 
     def close(self, reason: str, detail: str) -> None:
-        """Close the connection. Closed connections are counted by ``reason``."""
+        """Close the connection. ``reason`` is the category under which the close is counted in the statistics."""
 
 
 class Permissions(Protocol):
@@ -211,7 +211,7 @@ class RequestContext(Generic[BodyT]):
         self.rule: AppliedRule | None = None
         """The fault rule applied to this request, if any."""
         self.appended: Sequence[ProduceResult] = ()
-        """The results of a Produce request, set as soon as its batches are appended. Used by the ledger."""
+        """The results of a Produce request, set as soon as its batches are appended. Used to track lost and duplicated records."""
         self.fetched: tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]] | None = None
         """The partitions and results of a consumer's Fetch request, set only if records were returned. Used by the ledger."""
 
@@ -229,7 +229,7 @@ class RequestContext(Generic[BodyT]):
         self.channel.send_response(self, None)
 
     def respond_encoded(self, frame: bytes) -> None:
-        """Send a response that another node has already encoded with this request's API version and correlation id."""
+        """Send a response that another node has already encoded. The response already has this request's API version and correlation id."""
         self.channel.send_encoded(self, frame)
 
     def close(self, reason: str, detail: str) -> None:

@@ -30,7 +30,7 @@ TOKENS_SINCE: Final = 14
 """The first metadata.version that supports delegation tokens (3.6-IV2)."""
 TIMESTAMP_MAX: Final = 2**63 - 1
 PRINCIPAL_BYTES_MAX: Final = 32_767
-"""The maximum string length in a metadata record."""
+"""The maximum length of a principal, which must fit in a string field of a metadata record."""
 RENEW_PERIOD: Final = "delegation.token.expiry.time.ms"
 
 

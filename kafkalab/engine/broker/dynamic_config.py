@@ -30,8 +30,8 @@ class DynamicConfig:
         try:
             changed = self._config.apply_dynamic(dynamic_default, dynamic)
         except ConfigError as error:
-            # Another node may have validated these configs against its own static configs. They can still be invalid on this node if its
-            # static configs differ.
+            # These configs may have passed validation on another node and still be invalid here, because the two nodes can have different
+            # static configs.
             log.error("node %d: cannot apply the dynamic configs: %s", self._node_id, error)
         else:
             if changed:

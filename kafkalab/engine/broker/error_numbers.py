@@ -29,7 +29,7 @@ _REQUEST_FIELDS: Final = {
     "member_epoch": "sent_generation",
     "producer_epoch": "sent_producer_epoch",
 }
-"""The request fields that help explain an error. Each field is mapped to the name that it has in the error details."""
+"""The request fields that help explain an error, each mapped to its key in the error details."""
 
 
 def explain(services: BrokerServices, ctx: RequestContext, found: FoundError) -> tuple[str, Numbers]:

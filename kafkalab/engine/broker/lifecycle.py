@@ -97,9 +97,9 @@ class BrokerLifecycle:
         """:param on_running: called once, when the broker is unfenced.
         :param on_failed: called with the reason if the broker gives up.
         :param is_ready: returns whether all of the broker's replicas are open. The broker stays fenced until then.
-        :param zookeeper_level: the single metadata.version that a ZooKeeper-mode broker supports. This is set only if the broker is in
-            ZooKeeper mode during a migration (KIP-866). Such a broker does not replay the metadata log or report log directories. It
-            retries registration indefinitely, because a ZooKeeper-mode controller may still be active.
+        :param zookeeper_level: the only metadata.version that the broker supports. Set only for a broker that is still in ZooKeeper mode
+            during a migration (KIP-866). Such a broker does not replay the metadata log or report log directories. It retries registration
+            indefinitely, because a ZooKeeper-mode controller may still be active.
         """
         self._node_id = node_id
         self._cluster_id = cluster_id

@@ -25,7 +25,7 @@ SKIPPED_BATCHES_MAX: Final = 1_000
 
 
 def prepare_items(services: BrokerServices, items: Sequence[FetchItem]) -> None:
-    """Reject partitions whose topic has down-conversion disabled. For the remaining partitions, advance the fetch offset to the next batch
+    """Reject partitions in topics that have down-conversion disabled. For the other partitions, advance the fetch offset to the next batch
     that has records.
 
     The broker must advance the offset because the consumer cannot do so itself. The legacy message format has no way to represent
@@ -71,7 +71,8 @@ def convert_results(
         item, batches = items[at], cast(bytes, result["records"])
         messages, end = b"", 0
         if not size or (size < max_bytes and used_bytes < CONVERTED_BYTES_MAX and used_records < CONVERTED_RECORDS_MAX):
-            # Give each partition its own conversion budget, so that an oversized batch in one partition does not block the others.
+            # Limit the down-conversion work separately for each partition, so that an oversized batch in one partition does not block the
+            # others.
             budget = ConversionBudget()
             limits = min(item.max_bytes, max_bytes - size), RESPONSE_RECORDS // len(readable)
             try:

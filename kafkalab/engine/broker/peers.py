@@ -1,4 +1,4 @@
-"""Identifies inter-broker connections on client listeners."""
+"""Detects whether a connection to a client listener comes from another broker."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ class Router:
 
     :param forward: forwards requests that only the active controller can handle.
     :param explain: collects details about the cause of each error returned to a client.
-    :param release: limits the APIs and versions available to user clients.
+    :param release: the Kafka release that determines which APIs and versions the user's clients can use.
     """
 
     def __init__(

@@ -17,7 +17,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import encode_varint, read_varint
 
 STORE_CLIENT_SUFFIXES: Final = ("-configs", "-statuses")
-"""The suffixes in the ids of the clients that a Connect worker uses to access its config and status topics (Kafka 3.4+).
+"""The client id suffixes that a Connect worker uses when it accesses its config and status topics (Kafka 3.4+).
 
 Compressed records from these clients are not captured, because the secrets in them cannot be redacted.
 """

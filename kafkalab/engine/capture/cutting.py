@@ -1,4 +1,4 @@
-"""Truncates large record sets in captured messages. The start of each record set is kept intact. After that, only the batch headers are
+"""Truncates large record sets in captured messages. The start of each record set is kept intact. For the rest, only the batch headers are
 kept.
 
 Each connection has a capture budget, measured in bytes, that refills over time. Light traffic, such as a debugging session, stays within
@@ -31,8 +31,8 @@ Each frame's full size is deducted from the budget, so a huge frame can take the
 recovers within a second.
 """
 HEADER_COST_BYTES: Final = 4_096
-"""The number of bytes deducted from a connection's capture budget for each additional batch header. It is set high because the header may
-have to be read from disk.
+"""The number of bytes charged against a connection's capture limit for each additional batch header. The value is high because the header
+may have to be read from disk.
 """
 HEADERS_MAX: Final = 256
 
@@ -101,8 +101,8 @@ class Cutter:
         return kept, tuple(gaps)
 
     def _pieces(self, records: Any, share: int) -> Iterator[tuple[int, Any]]:
-        """Yield (position, bytes) for each part of a record set to capture: first the leading bytes, then the headers of the remaining
-        batches.
+        """Choose which parts of a record set to capture, and yield them as (position, bytes). The leading bytes come first, followed by the
+        headers of the remaining batches.
         """
         size = len(records)
         head = _read(records, 0, max(share, HEADER_BYTES))

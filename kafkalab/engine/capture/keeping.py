@@ -32,7 +32,7 @@ def decode(api_key: int, version: int, frame: bytes, body_at: int) -> Any:
 def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int, request: Any, cutter: Cutter, now_ms: float) -> KeptFrame:
     """Return the bytes to store for the request in ``data[at:]``, with secrets redacted and large record sets truncated.
 
-    The stored bytes exclude the size prefix. The positions of the removed byte ranges refer to the original frame, which includes that
+    The stored bytes exclude the size prefix. However, removed byte ranges are given as positions in the original frame, which includes the
     prefix.
 
     :param request: the decoded request body. If None, only the header is stored, because an undecoded body might contain secrets.

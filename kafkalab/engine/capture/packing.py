@@ -24,7 +24,7 @@ OPENED: Final = -1
 CLOSED: Final = -2
 """Pseudo API keys that mark connection open and close events in the capture."""
 ZOOKEEPER_KEY: Final = 1_000
-"""The base value for ZooKeeper pseudo API keys. A request's key is this value plus its opcode."""
+"""ZooKeeper requests have no Kafka API key, so they are given a synthetic one: this value plus the opcode."""
 ZOOKEEPER_EVENT: Final = ZOOKEEPER_KEY
 """The pseudo API key for watch notifications, which the server sends without a request. ZooKeeper uses opcode 0 for them."""
 ZOOKEEPER_PREFIX: Final = "zk."

@@ -123,7 +123,7 @@ def _is_in_range(host: str, text: str) -> bool:
 
 
 class AclAction(NamedTuple):
-    """A client action to authorize."""
+    """An action that a client is attempting, to be checked by the authorizer."""
 
     principal: str
     host: str

@@ -12,7 +12,7 @@ BROKER_LISTENER: Final = "PLAINTEXT"
 """The default name of the listener for clients and inter-broker traffic."""
 CONTROLLER_LISTENER: Final = "CONTROLLER"
 ZOOKEEPER_LISTENER: Final = "ZOOKEEPER"
-"""The client port of a ZooKeeper server."""
+"""The listener on which a ZooKeeper server accepts client connections."""
 ZOOKEEPER_PEER_LISTENER: Final = "ZOOKEEPER_PEER"
 """The listener that ZooKeeper servers use for leader election and replication."""
 

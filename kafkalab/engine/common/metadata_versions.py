@@ -73,5 +73,5 @@ def names_of_metadata_versions() -> str:
 
 
 def changes_metadata(low: int, high: int) -> bool:
-    """Whether any level between ``low`` (exclusive) and ``high`` (inclusive) introduced new metadata records."""
+    """Whether any ``metadata.version`` between ``low`` (exclusive) and ``high`` (inclusive) introduced new metadata records."""
     return any(version.changed_metadata for version in METADATA_VERSIONS if low < version.level <= high)

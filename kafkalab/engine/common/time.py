@@ -17,9 +17,9 @@ class Timer(Protocol):
 
 
 class SampleDelay(float):
-    """A timer delay in ms. This type marks timers that exist only to limit how often telemetry gauges are sampled.
+    """A timer delay in ms. This type identifies timers whose only purpose is to limit how often telemetry is sampled.
 
-    Outside the simulator, a node fires these timers early if it is asked for its current gauge values.
+    Outside the simulator, a node fires these timers early when it is asked for up-to-date telemetry.
     """
 
     __slots__ = ()
@@ -47,7 +47,7 @@ class Alarm:
         self._clock = clock
         self._timer: Timer | None = None
         self.is_set = False
-        """Whether a callback is pending. Cleared just before the callback runs, so that the callback can set the alarm again."""
+        """Whether a callback is pending. Cleared just before the callback runs, so that the callback can reschedule itself."""
 
     def set(self, delay_ms: float, callback: Callable[[], None]) -> None:
         def ring() -> None:

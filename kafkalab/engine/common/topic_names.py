@@ -46,7 +46,7 @@ class FileNames:
 
 
 ANY_FILE_NAME: Final = FileNames()
-"""A file system that accepts every topic name, as on Linux."""
+"""The naming rules for a file system that accepts every topic name, as Linux file systems do."""
 
 
 def invalid_topic_name(name: str) -> str | None:

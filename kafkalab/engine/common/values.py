@@ -1,6 +1,4 @@
-"""A base class that reduces the import time of frozen dataclasses. Import time matters because many of these classes are defined at
-startup.
-"""
+"""A base class that makes frozen dataclasses faster to define. This shortens startup, which defines many such classes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Writes a user's file atomically."""
+"""Writes a user-specified file atomically."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Splits text commands and JVM options into words, in the same way on every platform."""
+"""Splits text commands and JVM options into arguments, in the same way on every platform."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ Windows paths.
 
 
 def split_words(line: str) -> list[str]:
-    """Split a line into words as a POSIX shell does, except that backslashes and apostrophes in Windows paths are preserved.
+    """Split a line into arguments as a POSIX shell does, but preserve backslashes and apostrophes in Windows paths.
 
     :raises ValueError: when a quote is not closed.
     """

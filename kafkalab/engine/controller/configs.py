@@ -225,7 +225,7 @@ def _directories_in(text: str | None) -> frozenset[str]:
 
 
 def ineffective_settings(records: Iterable[MetadataRecord]) -> list[tuple[str, list[str]]]:
-    """Return the unimplemented configs that these metadata records set, listed separately for each topic or group.
+    """Return the configs in these metadata records that KafkaLab does not implement, listed separately for each topic or group.
 
     Broker configs are excluded, because each broker logs its own warning.
     """

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 class _BrokerRing:
-    """A circular list of brokers for round-robin placement. The starting position advances by one broker in each round."""
+    """A circular list of brokers for round-robin placement. Each pass through the list starts one broker later than the previous pass."""
 
     def __init__(self, broker_ids: list[int], rng: Random) -> None:
         self.broker_ids = sorted(broker_ids)
@@ -41,7 +41,7 @@ class _BrokerRing:
         return broker_id
 
     def shuffle(self, rng: Random) -> None:
-        """Shuffle the brokers and reset the current round."""
+        """Shuffle the brokers and reset the round-robin state."""
         rng.shuffle(self.broker_ids)
         self._round = -1
 

@@ -1,6 +1,4 @@
-"""Controller telemetry. For each committed metadata change, this module updates the affected gauges and emits events that explain the cause
-of the change.
-"""
+"""Controller telemetry. For each committed metadata change, this module reports the new state and emits events that explain the cause."""
 
 from __future__ import annotations
 
@@ -57,11 +55,10 @@ _RESOURCE_KINDS: Final[dict[int, ResourceKind]] = {
 
 
 class ControllerTelemetry:
-    """Converts metadata deltas into telemetry events and gauges.
+    """Converts metadata deltas into telemetry events and state updates.
 
-    Only the active controller reports telemetry. If it crashes just after deleting a resource, that resource's gauge may be left behind.
-    Each standby controller therefore keeps track of deleted resources. When a standby becomes active, it removes the gauges for those
-    resources.
+    Only the active controller reports telemetry. If it crashes just after deleting a resource, the resource may still appear in telemetry.
+    Each standby controller therefore tracks deleted resources, and removes them from telemetry when it becomes active.
     """
 
     def __init__(self, *, node_id: int, clock: Clock, sink: TelemetrySink, config: BrokerConfig) -> None:
@@ -73,8 +70,8 @@ class ControllerTelemetry:
         self._active_since_ms = 0.0
 
     def watch(self, delta: MetadataDelta) -> None:
-        """On a standby controller, record which resources a metadata delta deletes. If this controller takes over after a failover, it
-        removes the gauges for those resources.
+        """On a standby controller, record which resources a metadata delta deletes. If this controller later becomes active, it clears the
+        telemetry for those resources.
         """
         for key in self._removed_keys(delta):
             self._gone[key] = None
@@ -82,18 +79,18 @@ class ControllerTelemetry:
                 self._gone.popitem(last=False)
 
     def take_over(self, image: MetadataImage) -> None:
-        """Report every gauge again. Called when this controller becomes active."""
+        """Report all telemetry values again. Called when this controller becomes active."""
         self._active_since_ms = self._clock.now_ms()
         # A new cluster has no feature levels until its first controller writes them.
         can_upgrade = METADATA_VERSION_FEATURE in image.features and not self._config.uses_zookeeper
         if can_upgrade and (higher := levels_to_raise(image.features)):
             present = ", ".join(f"{name}={image.features.get(name, 0)}" for name in higher)
             log.info("This cluster has %s. To upgrade to the default feature levels, run: %s", present, upgrade_command(higher))
-        # Report the broker gauges first, because they tell the telemetry hub when this controller became active. The hub needs to know that
-        # before the stale gauges are removed below.
+        # Report the broker states first, because they tell the TelemetryHub when this controller became active. The hub needs that time
+        # before the code below can remove stale telemetry values.
         for broker in image.brokers.values():
             self._report_broker_state(broker)
-        # If a deleted topic has since been recreated, keep its gauge. Otherwise, the topic would briefly show up as deleted.
+        # If a deleted topic has since been recreated, keep its telemetry entry. Otherwise, the topic would briefly show up as deleted.
         for name in image.topics_by_name:
             self._gone.pop(TopicKey(name), None)
         for key in self._gone:
@@ -189,7 +186,7 @@ class ControllerTelemetry:
                     added[topic_id] = added.get(topic_id, 0) + 1
             else:
                 if partition_id == 0 and (old.replicas, old.adding_replicas) != (new.replicas, new.adding_replicas):
-                    # Refresh the topic gauge, because its replication factor is derived from partition 0.
+                    # Update the topic's telemetry, because the reported replication factor is derived from partition 0.
                     touched[topic_id] = None
                 self._report_partition_change(
                     topic.name, partition_id, old, new, plan.causes.get((topic_id, partition_id), plan.cause), at_ms

@@ -1,5 +1,5 @@
-"""The result of a coordinator command, which is an operation that a request or timer runs on a shard. A result consists of the records to
-write and a callback to run once they are committed.
+"""The result of a coordinator command: the records to write, and a callback to run once they are committed. A command is an operation on a
+shard, triggered by a request or a timer.
 
 The runtime appends the records to the log. Once they are committed, it replays them into the shard and runs the callback. Until then, the
 shard's state does not include the records. A command that depends on an uncommitted record must either wait for the commit or reject the

@@ -190,8 +190,8 @@ class CoordinatorRuntime(Generic[S]):
     def active_shard(self, partition: int) -> S:
         """Return a partition's fully loaded shard.
 
-        :raises ApiError: in the same cases as :meth:`readable_shard`, or with COORDINATOR_NOT_AVAILABLE if the shard is read-only.
-            Coordinators normally return that error when they cannot write because the ISR is too small.
+        :raises ApiError: in the same cases as :meth:`readable_shard`. If the shard cannot accept writes, the error is
+            COORDINATOR_NOT_AVAILABLE, which is also what a coordinator returns when the ISR is too small.
         """
         shard = self.readable_shard(partition)
         if not shard.context.is_active:

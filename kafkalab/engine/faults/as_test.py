@@ -88,8 +88,8 @@ def plan_test(rules: Sequence[Rule], topics: Mapping[str, int] | None = None, in
     :param topics: the topics that the test needs, with their partition counts. Topics referenced by the fault rules are added
         automatically.
     :param inputs: the topics that the application reads but does not write. All other topics are outputs. If omitted, the inputs are
-        inferred from the fault rules. There are no inputs unless at least one rule targets consumers. If one does, the topics named in
-        non-consumer rules are outputs, and all remaining topics are inputs.
+        inferred from the fault rules. If no rule targets consumers, there are no inputs. Otherwise, every topic is an input unless a
+        non-consumer rule names it.
     """
     assert rules, "a test is about a rule"
     needed = dict(topics or {})

@@ -64,7 +64,7 @@ class DiskFaults:
         return next((fault for prefix, fault in self._faults if text.startswith(prefix)), None)
 
     def affects(self, path: str | Path) -> bool:
-        """Whether the path is in a directory with a fault."""
+        """Whether the path is in a directory that has an injected disk fault."""
         return self._of(path) is not None
 
     def check_read(self, path: str | Path) -> None:

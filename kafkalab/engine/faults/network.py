@@ -1,7 +1,7 @@
-"""Injected network faults, which block, delay, drop or throttle traffic from one party to another.
+"""Injected network faults, which block, delay, drop or throttle traffic from one endpoint to another.
 
-A party is either a single node or "clients", which stands for everything that is not a node. A fault affects traffic in one direction on
-all connections between two parties, regardless of which side opened them.
+An endpoint (``party`` in the code) is either a single node or "clients", which stands for everything that is not a node. A fault affects
+traffic in one direction on all connections between two endpoints, regardless of which side opened them.
 
 As with TCP, no data is permanently lost. Data held up by a blocked link arrives when the link is restored, unless either side has closed
 the connection by then.
@@ -37,7 +37,7 @@ GIVEN_UP: Final = object()
 
 
 class Chance(Protocol):
-    """The random number generator interface that link faults need."""
+    """The random number generator interface used to simulate network faults."""
 
     def random(self) -> float:
         """Return a random number in the range [0, 1)."""
@@ -72,11 +72,11 @@ class LinkFault:
         return not (self.is_cut or self.delay_ms or self.jitter_ms or self.loss or self.bytes_per_second)
 
     def touches(self, party: int) -> bool:
-        """Whether ``party`` is the source or target of this link."""
+        """Whether ``party`` is at either end of this network link."""
         return party in (self.source, self.target)
 
     def late_ms(self, chance: Chance) -> float:
-        """Return the latency for one chunk, excluding its transmission time."""
+        """Return the latency for one chunk of data, excluding its transmission time."""
         if not self.jitter_ms:
             return self.delay_ms
         return max(0.0, self.delay_ms + chance.uniform(-self.jitter_ms, self.jitter_ms))
@@ -111,7 +111,7 @@ class LinkFaults:
         return bool(self._by_direction)
 
     def set(self, faults: Iterable[LinkFault]) -> None:
-        """Replace all faults."""
+        """Replace all injected network faults."""
         own = self._node_id
         self._by_direction = {
             (fault.source, fault.target): fault
@@ -153,7 +153,7 @@ class LinkQueue:
         return self._fault
 
     def set_fault(self, fault: LinkFault | None, now_ms: float) -> None:
-        """Replace the link's fault. The arrival times of data in transit are recomputed as if the data had just been sent."""
+        """Replace the fault on this network link. The arrival times of data in transit are recomputed as if the data had just been sent."""
         if fault == self._fault:
             return
         self._fault = fault
@@ -164,7 +164,7 @@ class LinkQueue:
             self.put(item, size, now_ms)
 
     def pieces(self, data: bytes) -> list[bytes]:
-        """Split data into chunks for delivery over a throttled link."""
+        """Split data into chunks for delivery over a throttled network link."""
         fault = self._fault
         if fault is None or not fault.bytes_per_second:
             return [data]

@@ -17,10 +17,10 @@ from kafkalab.engine.telemetry.rules import FieldValue, Rule, RuleState
 
 
 class RuleVerdict(NamedTuple):
-    """The decision about which fault rule, if any, fires for a request."""
+    """Identifies the fault rule, if any, that fires for a request."""
 
     hit: RuleState | None
-    """The fault rule that fires. Its hit count already includes this request."""
+    """The fault injection rule that this request triggered. Its hit count already includes the request."""
     number: int
     """A sequence number that is incremented whenever any fault rule fires. If the rule holds the request, this number also identifies the
     held request.

@@ -93,8 +93,8 @@ def checked_error(api_key: ApiKey | None, name: str | int) -> Errors:
 
 @lru_cache(maxsize=256)
 def apis_of(rule: Rule) -> frozenset[ApiKey]:
-    """Return the APIs that a fault rule applies to. If the rule names no API, it applies to every API that supports the rule's effect and
-    conditions.
+    """Return the APIs that a fault injection rule applies to. If the rule does not specify an API, return every API that is compatible with
+    its fault type and conditions.
     """
     keys = _APIS_OF_EFFECT.get(rule.effect, APIS) if rule.api is None else (api_named(rule.api),)
     asked = {name for name in CONDITIONS if getattr(rule, name) is not None}

@@ -32,8 +32,8 @@ SUBJECT_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id
 KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
 RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
 _GROUP_ONLY_APIS: Final = apis_with(ApiRole.HEARTBEAT)
-"""The APIs for which a fault rule can match on the group, but not on a topic or partition. These are heartbeat requests, which omit their
-topic and partition fields unless those fields have changed.
+"""The APIs for which a fault rule can match the group, but not a topic or partition. These are the heartbeat APIs, whose requests include
+topics and partitions only when they have changed.
 """
 
 

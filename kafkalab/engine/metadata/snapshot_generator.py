@@ -31,8 +31,8 @@ PARTITION_CHANGES_MIN: Final = 2_000
 the changes takes only tens of milliseconds.
 """
 CHANGES_PER_PARTITION: Final = 5
-"""How many times each partition must have changed, on average, before a snapshot is triggered. After this many changes, a snapshot is much
-smaller than the log that it replaces.
+"""The average number of changes per partition that is required to trigger a snapshot. At that point, a snapshot is much smaller than the
+log that it replaces.
 """
 SETTLED_MS: Final = 1_000
 """How long to wait after the last partition change before writing a snapshot. The delay keeps the snapshot from slowing down a failover or

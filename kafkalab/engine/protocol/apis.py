@@ -16,8 +16,8 @@ from kafkalab.engine.protocol.messages import ApiKey as ApiKey
 
 
 class ApiRole(Enum):
-    """The purpose of an API. Request capture, fault injection, auditing and the UI all select APIs by role. Assigning a role to a new API
-    is therefore enough for these features to support it.
+    """An API's category, based on its purpose. Request capture, fault injection, auditing and the UI all select APIs by category, so they
+    support a new API as soon as it is assigned one.
     """
 
     WRITE = auto()
@@ -29,7 +29,7 @@ class ApiRole(Enum):
     HEARTBEAT = auto()
     """Keeps a member's session alive. Except in the classic protocol, members also use heartbeats to join and leave the group."""
     MEMBERSHIP = auto()
-    """Joins, syncs or leaves a classic group."""
+    """APIs for joining, syncing with or leaving a classic group."""
     TRANSACTION = auto()
     """Obtains a producer id or manages a transaction."""
     LOOKUP = auto()
@@ -73,11 +73,11 @@ class ApiSpec:
 
 _B, _C, _BC = (True, False), (False, True), (True, True)
 _Z: Final = (False, False)
-"""Served only by brokers in ZooKeeper mode. See :func:`served_on_zookeeper`."""
+"""Marks an API that is served only by brokers in ZooKeeper mode. See :func:`served_on_zookeeper`."""
 _NEVER: Final = 0x7FFF
 """A sentinel above all real versions, used for APIs that have no flexible version."""
 
-# key: role, lowest version, highest version, first flexible version, listeners, forwarded
+# API key -> (role, lowest version, highest version, first flexible version, listener types, whether requests are forwarded)
 _TABLE: Final[Mapping[ApiKey, tuple[ApiRole, int, int, int, tuple[bool, bool], bool]]] = {
     ApiKey.PRODUCE: (ApiRole.WRITE, 3, 13, 9, _B, False),
     ApiKey.FETCH: (ApiRole.READ, 4, 18, 12, _BC, False),
@@ -178,7 +178,8 @@ _TABLE: Final[Mapping[ApiKey, tuple[ApiRole, int, int, int, tuple[bool, bool], b
     ApiKey.UNREGISTER_CONTROLLER: (ApiRole.ADMIN, 0, 0, 0, _BC, True),
 }
 
-# For these APIs, the broker's own handler runs first and decides which part of the request, if any, to forward.
+# These APIs are not forwarded to the controller automatically. The broker's handler runs first and decides which part of the request, if
+# any, to forward.
 _HANDLED_BEFORE_FORWARDING: Final = frozenset(
     {
         ApiKey.ALTER_CONFIGS,
@@ -250,7 +251,7 @@ def apis_with(*roles: ApiRole) -> tuple[ApiKey, ...]:
 
 
 def api_names_with(*roles: ApiRole) -> tuple[str, ...]:
-    """Return the names of the APIs that have any of the given roles, sorted by API key."""
+    """Return the names of the APIs in any of the given :class:`ApiRole` categories, sorted by API key."""
     return tuple(API_SPECS[key].name for key in apis_with(*roles))
 
 

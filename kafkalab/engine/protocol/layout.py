@@ -72,7 +72,7 @@ class FieldLayout:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Layout:
-    """The layout of a specific version of a message."""
+    """The wire layout of one version of a message."""
 
     name: str
     is_flexible: bool

@@ -7,7 +7,7 @@ Some fields have a null default in Kafka's JSON schemas. Kafka's generated class
 instead. A null in such a field is therefore written explicitly, because Kafka would read an omitted field as empty.
 """
 
-# These calls are safe as dataclass defaults: kafka_field works like dataclasses.field, and all default values passed to it are immutable.
+# It is safe to call kafka_field in dataclass defaults: it works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
 
 from __future__ import annotations
@@ -602,7 +602,7 @@ tagged field header and topic id.
 """
 _EMPTY_STRING: Final = 1
 _ONLY_TOPIC_ID: Final = b"\1\0\x10"
-"""The bytes that start a tagged field section containing only the topic id: one field, with tag 0 and a length of 16 bytes."""
+"""The header of a tagged field section whose only field is the topic id. It encodes a field count of 1, tag 0 and a length of 16 bytes."""
 _NO_TOPIC_ID: Final = bytes(16)
 _OFFSET_COMMIT_HEAD: Final = b"\0\1"
 _INT32: Final = struct.Struct(">i")

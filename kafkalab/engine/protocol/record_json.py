@@ -98,8 +98,8 @@ def decode_coordinator_record(
 
 
 def _versioned(versions: tuple[Schema, ...], data: bytes) -> Json:
-    # If the version is newer than any known version, decode it with the newest known schema. This works because new versions only append
-    # fields.
+    # If the record's version is too new to be known, decode the record with the newest known schema. This works because new versions only
+    # append fields.
     return decode_message(versions, data, min(leading_int16(data), len(versions) - 1), pos=2)
 
 

@@ -14,7 +14,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.layout import Schema
 
 _Declaration = tuple[Any, Mapping[str, Any]]
-"""The type of a field, and the arguments of :func:`dataclasses.field`."""
+"""A field's type, and the keyword arguments to pass to :func:`dataclasses.field`."""
 
 
 def _of(kafka_type: str, kind: Any = int, **more: Any) -> _Declaration:

@@ -25,7 +25,7 @@ class RaftConfig:
     retention_ms: int = 604_800_000
     """The retention time for the metadata log and its snapshots, or -1 for no limit."""
     boot_election_wait_ms: int = 60
-    """How long a newly started member waits for a leader before it starts an election. The wait doubles with each attempt.
+    """How long a newly started quorum member waits for a leader before it starts an election. The wait doubles with each attempt.
 
     This wait can safely be much shorter than the election timeout, because an election starts with a pre-vote, which does not disrupt a
     healthy quorum.

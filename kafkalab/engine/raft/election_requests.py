@@ -58,8 +58,8 @@ class ElectionRequests:
         self._config = config
 
     def _validate_request(self, request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest) -> Errors:
-        """Validate a request and return an error code, or NONE if the request is valid. A request is rejected if this member has stopped,
-        the cluster id is wrong, or the partition is not the metadata log.
+        """Validate a request and return an error code, or NONE if the request is valid. A request is rejected if this node has stopped, the
+        cluster id is wrong, or the partition is not the metadata log.
         """
         if self._quorum.is_closed:
             return Errors.BROKER_NOT_AVAILABLE
@@ -131,8 +131,8 @@ class ElectionRequests:
         self._reporter.vote_answered(candidate.id, epoch, is_granted=is_granted, is_pre_vote=is_pre_vote)
         state = quorum.state
         if not is_granted and is_pre_vote and isinstance(state, ProspectiveState) and candidate.id in state.rejected:
-            # Ask the sender for its pre-vote again. It rejected our earlier request because it was still following a leader, but its own
-            # pre-vote request shows that it has since lost that leader. Its log is behind ours, so it will now grant the request.
+            # Ask the sender for its pre-vote again. The sender rejected our earlier request because it still had a leader. It is now
+            # requesting pre-votes itself, so it must have lost that leader. Its log is behind ours, so it will grant our request this time.
             self._elections.request_vote(state, candidate.id)
         return self._vote(Errors.NONE, is_granted=is_granted)
 

@@ -15,7 +15,9 @@ ELECTION_BACKOFF_BASE_MS: Final = 50
 
 
 class ElectionTimeouts:
-    """A member's election timeouts. They are shortened until the first leader is discovered, so that a new quorum starts quickly."""
+    """A quorum member's election timeouts. The member uses shorter timeouts until it first discovers a leader, so that a new quorum starts
+    quickly.
+    """
 
     def __init__(self, config: RaftConfig, rng: Random) -> None:
         self._config = config

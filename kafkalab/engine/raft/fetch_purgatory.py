@@ -14,7 +14,9 @@ if TYPE_CHECKING:
 
 @dataclass(slots=True, eq=False)
 class DelayedFetch:
-    """A delayed fetch request: the fetch position, the follower's last known high watermark, and the response callback."""
+    """A fetch request that is waiting in the purgatory. It holds the fetch position, the follower's last known high watermark and the
+    response callback.
+    """
 
     offset: int
     high_watermark: int

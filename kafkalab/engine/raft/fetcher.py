@@ -71,7 +71,7 @@ class Fetcher:
         can_become_voter: bool,
         on_fatal: Callable[[str], None],
     ) -> None:
-        """``on_fatal`` is called with the reason when the member can no longer take part in the quorum."""
+        """``on_fatal`` is called if this node can no longer take part in the quorum. It receives the reason."""
         self._quorum = quorum
         self._cluster_id = cluster_id
         self._log = log
@@ -93,7 +93,7 @@ class Fetcher:
         logged only once.
         """
         self._silent_id = -1
-        """The id of the last node on which a fetch request timed out. Reset to -1 when that node responds again."""
+        """The id of the node that most recently failed to respond to a fetch in time. Reset to -1 when that node responds again."""
         self._retry = Alarm(clock)
         self._snapshots = SnapshotFetcher(
             quorum,

@@ -128,7 +128,7 @@ class LeaderDuties:
         )
 
     def _handle_leader_and_epoch(self, response: BeginQuorumEpochResponse | EndQuorumEpochResponse | None, voter_id: int) -> bool:
-        """Process the epoch and leader reported in a response. Return whether the request was accepted."""
+        """Process the epoch and leader reported in a response. Return whether the peer accepted the request."""
         if response is None or self._quorum.is_closed:
             return False
         if response.error_code != Errors.NONE or len(response.topics) != 1 or len(response.topics[0].partitions) != 1:

@@ -61,7 +61,7 @@ class Membership:
         self._has_updated_leader = False
 
     def begin(self, state: FollowerState) -> None:
-        """Start the periodic check of this node's voter set entry. Called when the node starts following a leader."""
+        """Start periodically checking this node's entry in the voter set. Called when the node starts following a leader."""
         self.stop()
         if self._local.endpoints:
             self._has_updated_leader = False

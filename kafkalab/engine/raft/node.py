@@ -252,7 +252,7 @@ class RaftNode:
 
     @property
     def is_serving(self) -> bool:
-        """Whether the member serves requests. False once shutdown has started."""
+        """Whether this quorum member is serving requests. False once shutdown has started."""
         return self._quorum.is_serving
 
     @property
@@ -367,7 +367,7 @@ class RaftNode:
         self._handle_fatal(why)
 
     def _handle_fatal(self, why: str) -> None:
-        """Stop this member and its node after a fatal error, as Kafka does."""
+        """Stop this quorum member and the node that it runs on after a fatal error, as Kafka does."""
         self.abandon()
         self._on_fatal(why)
 
@@ -412,9 +412,8 @@ class RaftNode:
             self._membership.begin(state)
         elif isinstance(state, UnattachedState):
             if not self._quorum.can_start_election or self._history.kraft_version > 0:
-                # Also send fetches to discover the leader, because this member might never be able to win an election. For example, the
-                # addresses of all known voters may have changed, or this member may have been removed from the voter set without knowing
-                # it.
+                # Also send Fetch requests to discover the leader, because this member may have no way to win an election. For example, all
+                # the voters that it knows may have changed address, or it may have been removed from the voter set without being told.
                 self._fetcher.restart()
         elif isinstance(state, ResignedState):
             self._duties.announce_resignation(state)

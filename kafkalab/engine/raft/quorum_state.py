@@ -80,7 +80,7 @@ class QuorumState:
         self.high_watermark = -1
         """The offset below which all records are committed, or -1 if unknown."""
         self.is_serving = True
-        """Whether the member serves clients and replicas. False once shutdown has started."""
+        """Whether this quorum member is serving clients and replicas. False once shutdown has started."""
         self.is_closed = False
         """Whether the member has stopped."""
 
@@ -145,8 +145,8 @@ class QuorumState:
             # file.
             persisted = ElectionState(last_epoch)
         epoch, leader_id = persisted.epoch, persisted.leader_id
-        # This node has not heard from a leader since it started, so use the shorter initial election timeout regardless of which state is
-        # restored.
+        # Use the shorter initial election timeout, whichever state is restored. The node has just started and has not heard from a leader
+        # yet.
         deadline_ms = self._clock.now_ms() + self._timeouts.election_ms()
         state: State
         if leader_id == self.node_id and self.can_start_election:

@@ -32,12 +32,12 @@ class RaftReporter:
         self._emit_level()
 
     def stop(self) -> None:
-        """Stop sending telemetry. The last reported Raft state remains visible until it is removed by the code that manages this node."""
+        """Stop sending telemetry. The last reported Raft state remains visible until the code that manages this node removes it."""
         self._is_stopped = True
         self._timer.cancel()
 
     def state_changed(self, old: State, new: State, cause: str) -> None:
-        """Report a Raft state transition. For an observer, only the state gauge is updated, and no event is emitted."""
+        """Report a Raft state transition. An observer only updates its reported state, and does not emit an event."""
         if (old.kind, old.epoch, old.leader_id) == (new.kind, new.epoch, new.leader_id):
             return
         if self._quorum.is_voter:
@@ -74,7 +74,7 @@ class RaftReporter:
         )
 
     def truncated(self, from_offset: int, to_offset: int) -> None:
-        """Report that the uncommitted tail of the member's log was truncated."""
+        """Report that this node truncated the uncommitted tail of its log."""
         self._sink.emit(
             LogTruncated(
                 at_ms=self._clock.wall_ms(),

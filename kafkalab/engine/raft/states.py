@@ -42,7 +42,7 @@ VALID_NEXT: Final[Mapping[RaftState, frozenset[RaftState]]] = MappingProxyType(
         RaftState.CANDIDATE: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.LEADER, RaftState.FOLLOWER}),
         RaftState.LEADER: frozenset({RaftState.UNATTACHED, RaftState.FOLLOWER, RaftState.RESIGNED}),
         RaftState.FOLLOWER: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.FOLLOWER}),
-        # A member goes directly from the Resigned state to the Prospective state only if there are no other voters.
+        # A node goes directly from the Resigned state to the Prospective state only if there are no other voters.
         RaftState.RESIGNED: frozenset({RaftState.UNATTACHED, RaftState.PROSPECTIVE, RaftState.FOLLOWER}),
     }
 )
@@ -95,7 +95,7 @@ class State:
         return UNKNOWN_LEADER
 
     def grants_vote(self, candidate_id: int, *, is_log_up_to_date: bool, is_pre_vote: bool) -> bool:
-        """Whether this member would grant its vote to a candidate in this epoch."""
+        """Whether this node would grant its vote to a candidate in this epoch."""
         raise NotImplementedError
 
 
@@ -145,7 +145,7 @@ class ProspectiveState(State):
         self.deadline_ms = deadline_ms
         self.retries = retries
         """The number of elections this member has lost since it last had a known leader."""
-        # The member's own vote counts only if it is still a voter. A removed voter can keep starting elections until it learns that the
+        # This node's own vote counts only if it is still a voter. A removed voter can keep starting elections until it learns that the
         # removal has been committed.
         self.granted = {local_key.id} & voters
         self.rejected: set[int] = set()
@@ -202,7 +202,7 @@ class CandidateState(State):
         self.cause = cause
         """Why the election was started."""
         self.is_backing_off = False
-        # The member's own vote counts only if it is still a voter. A removed voter can keep starting elections until it learns that the
+        # This node's own vote counts only if it is still a voter. A removed voter can keep starting elections until it learns that the
         # removal has been committed.
         self.granted = {local_key.id} & voters
         self.rejected: set[int] = set()
@@ -360,7 +360,7 @@ class LeaderState(State):
         """The replication progress of every voter except the leader, keyed by node id."""
         self.observers: dict[VoterKey, ReplicaProgress] = {}
         self.is_announced = False
-        """Whether the listener has been notified that this node is the leader."""
+        """Whether the Raft listener has been notified that this node is the leader."""
         self.set_voters(voters, now_ms)
 
     @property

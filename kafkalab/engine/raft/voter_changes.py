@@ -104,7 +104,7 @@ class VoterChanges:
             self._static_voters = self._history.voters.with_changed(self._local, ignore_directory=True)
 
     def end(self) -> None:
-        """Called when this member loses leadership."""
+        """Called when this quorum member loses leadership."""
         self._static_voters = None
         self._finish(Errors.NOT_LEADER_OR_FOLLOWER, None)
 
@@ -120,7 +120,7 @@ class VoterChanges:
             self._quorum.resign(translatable("this node was removed from the voter set"))
 
     def controls_of_new_leader(self) -> list[tuple[ControlType, bytes]]:
-        """Return the voter set control records to include in a new leader's first batch.
+        """Return the control records that describe the voter set. A new leader includes them in its first batch.
 
         The records are needed only if the log does not contain the voter set yet, or if the leader's own entry in the voter set is
         outdated.
@@ -324,8 +324,8 @@ class VoterChanges:
 
     @property
     def _has_committed(self) -> bool:
-        """Whether a record from the current epoch has been committed. Until that happens, a pending voter change from the previous leader
-        could still be committed.
+        """Whether a record from the current epoch has been committed. Until then, a voter change that the previous leader started could
+        still be committed.
         """
         state = self._quorum.state
         return isinstance(state, LeaderState) and self._quorum.high_watermark > state.epoch_start_offset

@@ -178,7 +178,7 @@ class VoterHistory:
             self._read(log.read(self.next_offset, READ_BYTES_MAX))
 
     def handle_appended(self, data: bytes, log: ReadableMetadataLog) -> None:
-        """Read batches that were just appended to the log."""
+        """Scan newly appended batches for changes to the voter set."""
         has_news = self._read(data)
         if self.next_offset != log.log_end_offset:
             # ``data`` does not match what was added to the log. Either only part of it was appended, or some earlier records have not been

@@ -124,6 +124,6 @@ class VoterSet:
         return VoterSet((*(other for other in self if other is not old), voter))
 
     def needs_change(self, voter: Voter) -> bool:
-        """Whether this voter's existing entry in the set differs from ``voter``."""
+        """Whether the set has an entry for ``voter`` that needs updating."""
         old = self._voters.get(voter.key.id)
         return old is not None and old.is_voter(voter.key) and old != voter

@@ -1,4 +1,4 @@
-"""Record batches in message format v2. A batch is the unit in which Kafka sends, stores and replicates records.
+"""Record batches in message format v2. Kafka sends, stores and replicates records in batches.
 
 Batches are handled as raw bytes. The broker parses the 61-byte header. For client batches, it also scans the records, but does not create
 record objects. The checksum does not cover the base offset or leader epoch, so a leader can set those fields without recomputing it.

@@ -33,7 +33,7 @@ STREAMED_RECORDS_MAX: Final = 10_000_000
 clients for seconds.
 """
 HEADERS_MAX: Final = 1_000_000
-"""The maximum number of headers in a record that spans several decompression chunks. This limits how long validation can block other
+"""The maximum number of headers in a record that is decompressed in several chunks. This limits how long validation can block other
 clients.
 """
 
@@ -164,7 +164,7 @@ def check_record_bounds(payload: Buffer, header: BatchHeader, at: int = 0) -> in
 
 
 def _skip_records(data: bytes, at: int, left: int, largest: int) -> tuple[int, int, int]:
-    """Skip up to ``left`` complete records, starting at ``at``.
+    """Skip complete records, starting at position ``at``. ``left`` is the maximum number to skip.
 
     Return the new position, the number of remaining records and the largest timestamp delta. Runs of equal-sized records are common and are
     skipped in one step.
@@ -345,7 +345,7 @@ class _PieceReader:
 
     def __init__(self, pieces: Iterator[bytes]) -> None:
         self._pieces = pieces
-        # The total size of the discarded chunks.
+        # The number of bytes that have already been read and dropped from the buffer.
         self._passed = 0
         self.data = next(pieces, b"")
         self.at = 0

@@ -346,8 +346,8 @@ def _lz4_pieces(data: memoryview) -> Iterator[bytes]:
 
 
 def _streaming_zstd() -> Any:
-    """Import and return Python's zstd module (added in 3.14) or its backport. The import is deferred because the module is needed only for
-    unusually large batches.
+    """Import and return Python's zstd module (added in 3.14) or its backport. It is imported lazily because only unusually large batches
+    need it.
     """
     if sys.version_info >= (3, 14):
         from compression import zstd

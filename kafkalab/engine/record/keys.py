@@ -22,7 +22,7 @@ STRETCH_RECORDS_MAX: Final = 1024
 """The maximum number of records to parse into one :class:`Stretch`. The limit lets the caller yield to other work regularly."""
 
 _RUN_RECORDS_MIN: Final = 32
-"""The minimum number of consecutive equal-sized records for bulk key extraction. With fewer records, it is faster to parse them
+"""Keys are extracted in bulk if at least this many consecutive records have the same size. With fewer records, it is faster to parse them
 individually.
 """
 _WALK_RECORDS_MIN: Final = 128

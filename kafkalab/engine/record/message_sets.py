@@ -38,8 +38,8 @@ MAGIC_AT: Final = 16
 """The position of the format version, which is the same in a message and in a record batch."""
 CONVERTED_BYTES_MAX: Final = 64 * 1024 * 1024
 CONVERTED_RECORDS_MAX: Final = 250_000
-"""The default limits for a message format conversion: the number of bytes decompressed and the number of records processed. A conversion of
-this size blocks the broker for a few seconds.
+"""The default limits on how many bytes a message format conversion may decompress and how many records it may process. A conversion at
+these limits blocks the broker for a few seconds.
 """
 
 _PREFIX: Final = struct.Struct(">qiI")
@@ -73,8 +73,8 @@ class ConversionBudget:
         try:
             payload = decompress(codec, data, bytes_max=max(0, self.bytes_left))
         except ApiError as error:
-            # Halve the remaining budget when decompression fails. This bounds the work wasted on invalid data, while leaving some budget
-            # for the other partitions in the request.
+            # Halve the remaining byte limit when decompression fails. This bounds the work wasted on invalid data, but still lets the other
+            # partitions in the request be converted.
             self.bytes_left //= 2
             if isinstance(error, LargeRecords):
                 raise ApiError(Errors.MESSAGE_TOO_LARGE, error.message) from None
@@ -152,7 +152,7 @@ def _read_nullable(body: bytes, at: int) -> tuple[bytes | None, int]:
 def records_in(message: OldMessage, budget: ConversionBudget) -> list[Record]:
     """Return the records in a message. An uncompressed message holds one record, while a compressed wrapper message can hold several.
 
-    :raises ApiError: if the message is corrupt or invalid, or if it exceeds the conversion budget.
+    :raises ApiError: if the message is corrupt or invalid, or if converting it would exceed the limits in ``budget``.
     """
     if not message.is_intact:
         raise ApiError(Errors.CORRUPT_MESSAGE, f"Record is corrupt (stored crc = {message.crc})")

@@ -151,7 +151,7 @@ class ReplicaAppender:
     def _after_flushes(
         self, entries: Iterable[tuple[PartitionKey, bytes]], respond: Callable[[list[ProduceResult]], None]
     ) -> Callable[[list[ProduceResult]], None]:
-        """Wrap ``respond`` so that the response is sent only after the flushes required by ``flush.messages`` have completed."""
+        """Wrap ``respond`` to delay the response until the logs have been flushed, if ``flush.messages`` requires a flush."""
         logs = [partition.log for key, _ in entries if (partition := self._partitions.get(key)) is not None]
 
         def answer(results: list[ProduceResult]) -> None:
@@ -226,7 +226,7 @@ class ReplicaAppender:
 
 
 def _end_of(chunk: bytes) -> int:
-    """The offset after the last batch in a chunk of complete batches."""
+    """Return the offset that follows the last batch in a buffer. The buffer must contain only complete batches."""
     end = -1
     for _, header in iter_headers(chunk):
         end = header.next_offset

@@ -27,8 +27,8 @@ RETRY_BACKOFF_MS: Final = 100.0
 REQUEST_TIMEOUT_MS: Final = 10_000.0
 ASSIGNMENTS_PER_REQUEST_MAX: Final = 2_250
 
-# The error codes that do not require a retry. Either the controller recorded the directory assignment, or the replica is no longer assigned
-# to this broker. In the latter case, a metadata update will follow.
+# The error codes that need no retry. They mean either that the controller recorded the directory assignment, or that the replica is no
+# longer assigned to this broker. In the latter case, a metadata update will follow.
 _SETTLED: Final = frozenset({Errors.NONE, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.NOT_LEADER_OR_FOLLOWER})
 
 Replica = tuple[uuid.UUID, int]
@@ -81,7 +81,7 @@ class DirectoryAssignments:
             self._timer.set(0.0, self._send)
 
     def forget(self, replica: Replica) -> None:
-        """Drop the pending assignment for a replica."""
+        """Discard a replica's pending log directory assignment."""
         self._waiting.pop(replica, None)
         self._in_flight.pop(replica, None)
 

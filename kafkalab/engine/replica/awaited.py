@@ -15,14 +15,14 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.partition import HostedPartition
 
 WAIT_MS: Final = 20.0
-"""After this broker becomes the leader for new partitions, a follower's fetches wait at most this long. The limit applies until the
-follower has requested all of the new partitions.
+"""The maximum wait for a follower's fetch after this broker becomes the leader for new partitions. The limit applies until the follower has
+requested all of those partitions.
 """
 AWAITED_MAX_MS: Final = 1_000.0
 
 
 class AwaitedFollowers:
-    """For each follower, tracks the partitions that the follower has not yet fetched in the current leader epoch."""
+    """For each follower, tracks the partitions that it has not yet fetched from in the current leader epoch."""
 
     __slots__ = ("_awaited", "_clock")
 

@@ -42,8 +42,8 @@ class ProduceResult:
     """The log append time, or -1 if the records keep the producer's timestamps."""
     log_start_offset: int = -1
     batch: StoredBatch | None = None
-    """The appended batch, which the ledger uses to track the outcome of its records. This field remains set even if an error occurs after
-    the append.
+    """The appended batch. The ledger uses it to track what happens to the records. This field remains set even if an error occurs after the
+    append.
     """
     message: str | None = None
     record_errors: Sequence[tuple[int, str]] = ()

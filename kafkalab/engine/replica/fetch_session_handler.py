@@ -12,7 +12,7 @@ PartitionId = tuple[uuid.UUID, int]
 
 
 class FetchSessionHandler:
-    """Tracks the partitions in the leader's fetch session and the changes to send in the next request."""
+    """Tracks which partitions are in the fetch session on the leader, and which changes the next request must include."""
 
     __slots__ = ("_forgotten", "changed", "epoch", "partitions", "session_id")
 

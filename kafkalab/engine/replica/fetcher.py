@@ -329,8 +329,8 @@ class ReplicaFetcher:
             # The leader has a newer epoch. Fetching of this partition resumes when this broker receives the new metadata.
             self._exclude(key, copy)
         else:
-            # The remote broker is not aware of the partition yet, or is no longer its leader. Either that broker or this one has stale
-            # metadata.
+            # The remote broker does not know about the partition yet, or no longer leads it. The metadata is stale on either the remote
+            # broker or the local broker.
             self._delay(key, copy)
 
     def _apply_response(self, key: PartitionId, copy: _PartitionFetchState, data: FetchResponse.Partition) -> None:

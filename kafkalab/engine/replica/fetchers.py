@@ -1,7 +1,7 @@
 """Assigns this broker's follower partitions to replica fetchers.
 
-There are up to ``num.replica.fetchers`` fetchers per leader broker. The assignment depends only on the partition name, so a partition
-always maps to the same fetcher and is never replicated by two fetchers at once.
+There are up to ``num.replica.fetchers`` fetchers per leader broker. The choice of fetcher depends only on the partition name, so two
+fetchers never replicate the same partition at once.
 """
 
 from __future__ import annotations

@@ -85,8 +85,8 @@ class HostedReplicas:
         on_became_leader: Callable[[Collection[HostedPartition]], None],
     ) -> None:
         """:param host: the broker services passed to each partition.
-        :param is_caught_up: returns whether a metadata image already contains this broker's registration from its latest startup.
-        :param on_became_leader: called with the partitions for which this broker has just started a new leader epoch.
+        :param is_caught_up: returns whether a metadata image contains the registration that this broker sent when it last started.
+        :param on_became_leader: called with the partitions that this broker leads in a new leader epoch.
         """
         self.node_id = node_id
         self._host = host
@@ -315,8 +315,8 @@ class HostedReplicas:
         log_config = LogConfig.from_map(self.image.topic_config(topic.name), self._log_defaults)
         replica_log = self._log_manager.get(tp)
         if replica_log is not None and replica_log.topic_id not in (None, topic.topic_id):
-            # The topic was deleted and recreated while this broker was down. Keep the old log as a stray, because the broker has not seen
-            # the metadata record for the deletion.
+            # The topic was deleted and recreated while this broker was down. The broker never saw the metadata record for the deletion, so
+            # mark the old log as stray instead of deleting it.
             self._mark_stray(tp)
             replica_log = None
         if replica_log is None:
@@ -416,7 +416,7 @@ class HostedReplicas:
             self._log_manager.log_failed(partition.log, error)
 
     def directory_failed(self, directory: Path, replicas: Collection[TopicPartition], why: str) -> None:
-        """Take the replicas in a failed log directory offline."""
+        """Mark all replicas in a failed log directory as offline."""
         self._moves.directory_failed(directory)
         resigned: list[TopicPartition] = []
         for tp in replicas:
@@ -475,8 +475,8 @@ class HostedReplicas:
             self._reopening.forget(key)
             return
         if registration.leader == self.node_id and self._controller_knows_directories:
-            # This replica was reported as lost, but the controller has not elected another leader yet. Do not reopen it now, because it may
-            # be missing records and must not become the leader again in this epoch.
+            # The controller was told that this replica failed, but has not elected another leader yet. Do not reopen the replica now: it
+            # may be missing records, so it must not become the leader again in this epoch.
             self._reopening.later(key)
             return
         del self._offline[key]

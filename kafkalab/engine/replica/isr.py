@@ -69,8 +69,8 @@ class Isr:
         """Apply an ISR that the controller has committed."""
         for broker_id in self.committed:
             if broker_id not in isr and (removed := self.remotes.get(broker_id)) is not None:
-                # Ignore a replica that was removed from the ISR until it fetches again. Otherwise, a replica with a failed disk could hold
-                # back the high watermark, because its broker is still up.
+                # Ignore a replica that was removed from the ISR until it fetches again. Otherwise, a replica whose disk has failed but
+                # whose broker is still up could hold back the high watermark.
                 removed.broker_epoch = NEVER_FETCHED
         self.committed = isr
         self.pending = None
@@ -84,8 +84,8 @@ class Isr:
     def may_join(self, replica: RemoteReplica, required_offset: int, log_end_offset: int, now_ms: float) -> bool:
         """Whether the leader can propose adding a replica to the ISR.
 
-        :param required_offset: the offset that the replica must have reached. It is at least the high watermark, and at least the start
-            offset of the leader epoch.
+        :param required_offset: the offset that the replica must have reached. It is never below the high watermark or the start offset of
+            the leader epoch.
         """
         if (
             self.pending is not None
@@ -122,9 +122,9 @@ class Isr:
                 own_epoch = self._brokers.epoch_of(broker_id)
                 epochs.append(UNKNOWN_BROKER_EPOCH if own_epoch is None else own_epoch)
             else:
-                # If an ISR member has not fetched yet, report its broker epoch as unknown. This is safe even if that broker has restarted.
-                # In that case the controller has already removed it from the ISR, and will reject the proposal because the partition epoch
-                # is stale.
+                # If an ISR member has not fetched yet, report its broker epoch as unknown. This is safe even if that broker has restarted:
+                # the controller will already have removed it from the ISR, and will reject this ISR change because the partition epoch is
+                # stale.
                 remote = self.remotes.get(broker_id)
                 epochs.append(UNKNOWN_BROKER_EPOCH if remote is None or remote.broker_epoch == NEVER_FETCHED else remote.broker_epoch)
         self.pending = IsrProposal(isr, tuple(epochs), joining, leader_epoch, partition_epoch)

@@ -84,7 +84,7 @@ class ReplicaLevels:
         """Stop reporting a replica that is deleted or offline."""
         if partition.is_changed:
             self._changed.remove(partition)
-        # Leave the flag set, so that any later call to mark() for this partition does nothing.
+        # Leave is_changed set, so that later calls to mark() for this partition do nothing.
         partition.is_changed = True
         topic, index = partition.topic_partition
         self._segments_changed.pop(partition, None)

@@ -68,8 +68,8 @@ class ReplicaManager:
         is_caught_up: Callable[[MetadataImage], bool] = lambda image: True,
         directory_reports: DirectoryReports | None = None,
     ) -> None:
-        """:param is_caught_up: checks whether a metadata image includes the registration from this broker's latest startup. An image
-            without that registration is out of date, so the broker does not use it to decide which partitions to lead, replicate or delete.
+        """:param is_caught_up: checks whether a metadata image includes this broker's current registration. An older image is out of date,
+            so the broker does not use it to decide which partitions to lead, replicate or delete.
         :param directory_reports: if given, replica directory assignments are sent to this object rather than to the controller.
         """
         self.node_id = node_id
@@ -181,7 +181,7 @@ class ReplicaManager:
         self._timers[name] = self._clock.call_later(interval_ms, fire)
 
     def checkpoint_high_watermarks(self) -> None:
-        """Write the high watermarks of all replicas."""
+        """Checkpoint the high watermarks of all replicas to disk."""
         # Do not write the checkpoint until metadata has been applied. No replicas are open before then, so the write would erase the high
         # watermarks saved before the restart.
         if self._hosted.is_applied:
@@ -281,7 +281,7 @@ class ReplicaManager:
         )
 
     def hold_append(self, partition: HostedPartition, then: Callable[[], None]) -> bool:
-        """Return whether appends to a partition are blocked on disk I/O. If so, ``then`` is called once appends can resume."""
+        """Return whether appends to a partition are blocked on disk I/O. If so, the ``then`` callback is called once appends can resume."""
         return self._log_manager.append_gate.hold((partition.log,), then)
 
     def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
@@ -291,7 +291,7 @@ class ReplicaManager:
     # --- log directories -------------------------------------------------------------------------
 
     def directory_failed(self, directory: Path, replicas: Collection[TopicPartition], why: str) -> None:
-        """Take the replicas in a failed log directory offline."""
+        """Mark all replicas in a failed log directory as offline."""
         self._hosted.directory_failed(directory, replicas, why)
 
     def replica_failed(self, tp: TopicPartition) -> None:

@@ -78,7 +78,7 @@ class LogDirMoves:
             self._begin(partition, self._log_manager.create_future(partition.topic_partition, directory))
 
     def resume(self, partition: HostedPartition) -> None:
-        """Resume a move if a future replica was found at startup."""
+        """Resume moving a replica between log directories, if a future replica was found at startup."""
         copy = self._log_manager.future(partition.topic_partition)
         if copy is None or partition in self._moves:
             return
@@ -164,8 +164,8 @@ class LogDirMoves:
         batches = replica.read(position, SLICE_BYTES)
         base_offset = read_header(batches).base_offset
         if base_offset < position and copy.log_start_offset == position:
-            # The log now starts in the middle of a batch, because the earlier records were deleted. Batches can only be copied whole, so
-            # restart the copy at the batch's base offset.
+            # Records were deleted, so the log start offset now falls in the middle of a batch. Only whole batches can be copied, so restart
+            # the copy at the batch's base offset.
             copy.truncate_fully_and_start_at(base_offset)
         copy.append_as_follower(batches)
         self._quota.record(len(batches))

@@ -1,4 +1,4 @@
-"""Reports changes to each replica's log outline, a summary of its leader epochs, transactions and compaction state."""
+"""Reports changes to each replica's log summary, which covers its leader epochs, transactions and compaction state."""
 
 from __future__ import annotations
 
@@ -89,8 +89,8 @@ class ReplicaOutlines:
         """Whether the log still matches the summary last reported in telemetry. Always False for a log that is compacted or has
         transactions.
 
-        This is true for most busy logs, so they take the fast path. New leader epochs need no check here, because :meth:`report_epochs`
-        reports them.
+        Most busy logs pass this check and take the fast path. New leader epochs are not checked here, because :meth:`report_epochs` reports
+        them.
         """
         told = self._told.get(log.topic_partition, NO_OUTLINE)
         return (

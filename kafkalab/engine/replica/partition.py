@@ -219,8 +219,8 @@ class HostedPartition:
         """Revert to the committed ISR after the controller has definitively rejected the proposal."""
         if self.isr.pending is proposal:
             self._commit_isr(self.isr.committed)
-            # The proposal was rejected, so the leader no longer has to wait for a replica that was about to join the ISR. This may let the
-            # high watermark advance.
+            # The proposed ISR change was rejected, so the leader no longer has to wait for a replica that was about to join the ISR. This
+            # may let the high watermark advance.
             self.maybe_advance_high_watermark(now_ms)
 
     # --- the leader's log and the high watermark --------------------------------------------------
@@ -302,14 +302,14 @@ class HostedPartition:
             operation.settle(result, Errors.NONE)
 
     def acknowledge_first_write(self, offset: int, client_id: str, application: str) -> None:
-        """Record the first acknowledged client write in this leader epoch."""
+        """Record that a client write was acknowledged for the first time in this leader epoch."""
         self.first_write_pending = False
         self.host.first_write_acknowledged(self, offset, client_id, application)
 
     # --- the follower's log ----------------------------------------------------------------------
 
     def follow_high_watermark(self, leader_high_watermark: int) -> None:
-        """Adopt the leader's high watermark, capped at the local log end offset."""
+        """Set the high watermark to the leader's value, capped at the local log end offset."""
         offset = min(leader_high_watermark, self.log.log_end_offset)
         if offset > self.high_watermark:
             self.high_watermark = offset

@@ -43,7 +43,7 @@ class ReplicaReader:
         if fetch.is_follower:
             now_ms = self._clock.now_ms()
             for item in fetch.items:
-                # If this fetch item already has an error, do not look up its partition. The topic name may now belong to a different topic.
+                # Do not look up a partition that already has a fetch error. Its topic name may now belong to a different topic.
                 partition = None if item.error else partitions.get(item.key)
                 found = MUST_RESPOND if partition is None else note_follower_fetch(partition, fetch, item, now_ms)
                 if found:
@@ -111,7 +111,7 @@ class ReplicaReader:
         fetch.timer = self._clock.call_later(wait_ms, fetch.complete)
 
     def unpark(self, fetch: FetchOperation) -> None:
-        """Remove a fetch from the delayed fetches once it is no longer waiting."""
+        """Remove a fetch from the set of delayed fetches once it stops waiting."""
         fetch.host = None
         if fetch.tracker is not None and fetch.tracker.waiting is fetch:
             fetch.tracker.waiting = None

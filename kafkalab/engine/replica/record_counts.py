@@ -64,16 +64,17 @@ class RecordCounts:
     """
 
     def __init__(self) -> None:
-        self._counts: dict[TopicPartition, dict[tuple[Segment, int, int], _Count]] = {}  # key: (segment, size, first offset)
+        # The inner dict is keyed by (segment, size, first offset).
+        self._counts: dict[TopicPartition, dict[tuple[Segment, int, int], _Count]] = {}
         self._batches_left = BATCHES_PER_SAMPLE_MAX
 
     @property
     def is_exhausted(self) -> bool:
-        """Whether the limit on batch reads has been reached for the current telemetry sample."""
+        """Whether the maximum number of batches has already been read for the current telemetry sample."""
         return self._batches_left <= 0
 
     def begin_sample(self) -> None:
-        """Reset the batch read budget at the start of a telemetry sample."""
+        """Start a new telemetry sample. This resets the number of batches that may still be read."""
         self._batches_left = BATCHES_PER_SAMPLE_MAX
 
     def empty_offsets(self, log: Log) -> dict[int, int] | None:

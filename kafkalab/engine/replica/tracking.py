@@ -1,9 +1,9 @@
 """Tracks which partitions in a follower's fetch session have changed, so that a fetch does not have to scan every partition.
 
-A session may hold thousands of partitions, but most fetches involve only a few. A partition changes when records are appended, or when it
-gets a new high watermark, leader epoch, ISR or log start offset. It is then marked *dirty* in every follower session that contains it. A
-fetch reads the dirty partitions plus the partitions listed in the request. A partition becomes clean once all changes have been sent to the
-follower.
+A session may hold thousands of partitions, but most fetches involve only a few. A partition is marked *dirty* when records are appended, or
+when its high watermark, leader epoch, ISR or log start offset changes. This happens in every follower session that contains the partition.
+A fetch reads the dirty partitions plus the partitions listed in the request. A partition becomes clean once all changes have been sent to
+the follower.
 
 A clean partition is one in which the follower has reached the leader's log end offset. While the partition stays clean, every fetch in the
 session confirms that the follower is still caught up (:meth:`RemoteReplica.caught_up_at`).
@@ -21,7 +21,7 @@ class WaitingFetch(Protocol):
     """A delayed fetch request that is waiting for its partitions to change."""
 
     def wake(self) -> None:
-        """Respond if there is enough data now."""
+        """Send the fetch response if enough data is now available."""
 
     def complete(self) -> None:
         """Respond with whatever data is available."""
@@ -68,6 +68,6 @@ class FollowerTracker:
 
 
 TrackedItems = dict["FetchItem", FollowerTracker]
-"""A partition has one :class:`FetchItem` in each follower's fetch session. This dictionary maps each of those items to the tracker for its
+"""Maps each of a partition's :class:`FetchItem` objects to the tracker for its fetch session. The partition has one item in each follower's
 session.
 """

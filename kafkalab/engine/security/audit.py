@@ -30,14 +30,14 @@ _CAUSES: Final = {
 
 
 class Audit:
-    """Counts authorization denials for each attempted action. Only the first denial of each action is logged."""
+    """Counts how often the authorizer denies each action. Only the first denial of each action is logged."""
 
     def __init__(self, key: RefusalsKey, clock: Clock, sink: TelemetrySink) -> None:
         self._key = key
         self._clock = clock
         self._sink = sink
         self._refusals: dict[AclAction, Refusal] = {}
-        """The denials for each action, ordered by most recent occurrence."""
+        """The denied requests, keyed by action and ordered by when each action was last denied."""
         self._kept_of: Counter[str] = Counter()
         self._omitted = 0
         self._lines = 0
@@ -45,7 +45,7 @@ class Audit:
         self._has_warned = False
 
     def refused(self, action: AclAction, denial: Denial, api: str, client_id: str) -> None:
-        """Record a denial."""
+        """Record that a request was denied."""
         if len(action.resource_name) > NAME_KEPT_MAX:
             action = action._replace(resource_name=action.resource_name[:NAME_KEPT_MAX])
         now_ms = self._clock.wall_ms()
@@ -66,7 +66,7 @@ class Audit:
             self._clock.call_later(REPORT_INTERVAL_MS, self._report)
 
     def _drop_one(self) -> None:
-        """Evict one recorded denial to make room.
+        """Evict one entry from the list of denied requests.
 
         Find the principal with the most entries and remove its oldest one, so that a single client cannot push out the entries for other
         clients.

@@ -48,7 +48,7 @@ class SaslServer(Protocol):
 
 
 def malformed(mechanism: str, answer: str = "") -> HandshakeError:
-    """Build the error for a malformed SASL message. The error does not include the message contents, which may contain a secret."""
+    """Build the error for a malformed SASL message. The message itself is left out, because it may contain a secret."""
     return HandshakeError(Reason.SASL_FAILED, f"The peer sent an invalid {mechanism} message.", answer=answer)
 
 

@@ -26,7 +26,7 @@ class Acceptor:
 
     :param sockets: bound sockets; the acceptor duplicates them.
     :param make_protocol: creates the protocol for each connection.
-    :param has_room: called before each accept; returns whether a descriptor is available.
+    :param has_room: called before accepting each connection. Returns whether a file descriptor is available.
     """
 
     def __init__(

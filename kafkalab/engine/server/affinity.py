@@ -1,5 +1,5 @@
-"""Pins node threads to one CPU core (Linux only). A node is pinned during startup, and whenever it is handling many small requests or
-syncing many files.
+"""Pins node threads to one CPU core (Linux only). A node's thread is pinned during startup, and whenever it is handling many small requests
+or syncing many files.
 
 Only one thread can run Python at a time. When threads run on different cores, each GIL handoff has to wake another core. Replicating one
 record takes about 12 handoffs. Sharing a core halves the number of handoffs and reduces CPU time by about 20%.
@@ -45,7 +45,8 @@ class CoreAffinity:
         """Temporarily pin this thread to the CPU core that busy nodes share. If no core has been chosen yet, use the core that this thread
         is running on.
         """
-        # Never pin the main thread. It belongs to the host application, and other threads copy its affinity mask when they unpin.
+        # Never pin the main thread. It belongs to the application that embeds KafkaLab, and other threads copy its affinity mask when they
+        # are unpinned.
         if sys.platform == "linux" and self._timer is None and threading.current_thread() is not threading.main_thread():
             now_s = monotonic()
             # A sandbox may hide /proc or forbid setting the CPU affinity. The node still works without pinning, but is slower.

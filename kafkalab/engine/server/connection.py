@@ -81,8 +81,8 @@ class ConnectionOwner(Protocol):
     clock: Clock
     max_request_bytes: int
     has_ended: bool
-    """Whether the listener has closed all of its connections. If a client has already disconnected, the listener no longer tracks its
-    connection and cannot close it. That connection must check this flag instead.
+    """Whether the listener has closed all of its connections. A connection whose client has already disconnected must check this flag,
+    because the listener no longer tracks it and will not close it.
     """
 
     def connected(self, connection: ServerConnection) -> None:
@@ -101,7 +101,7 @@ class ConnectionOwner(Protocol):
 def reset_on_close(transport: asyncio.BaseTransport) -> None:
     """Make the socket close with RST, as if the process had been killed."""
     sock = transport.get_extra_info("socket")
-    # The socket may already be closed, because an injected link fault can delay the close notification.
+    # The socket may already be closed, because an injected network fault can delay the close notification.
     if sock is not None and sock.fileno() >= 0:
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _LINGER_RESET)
 
@@ -145,7 +145,7 @@ class ServerConnection(asyncio.Protocol):
         """Whether the client is throttled for exceeding a quota."""
         self._throttle_timer: Timer | None = None
         self._is_over = False
-        """Whether this node has closed the connection. If so, no more requests are started."""
+        """Whether this node has closed the connection. If so, it does not start handling any more requests."""
         self._is_silent = False
         self.silenced_by_rule = -1
         self._discarded = FrameCounter()
@@ -207,7 +207,7 @@ class ServerConnection(asyncio.Protocol):
         return self.party_of(self.first_bytes)
 
     def party_of(self, first_bytes: bytes) -> int | None:
-        """Identify the remote peer from a connection's first bytes. Return None if more bytes are needed."""
+        """Use a connection's first bytes to identify the remote peer. Return None if more bytes are needed."""
         return party_of_first_bytes(first_bytes, on_controller=self.is_on_controller)
 
     @property
@@ -258,8 +258,8 @@ class ServerConnection(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._record_close(self._transport or self._closing, exc, is_by_client=not self._is_over or self._is_silent)
-        # Still handle the requests that were fully received. For example, a consumer may send LeaveGroup and disconnect without waiting for
-        # the response. However, drop the queued requests if the client had stopped reading responses.
+        # Handle any complete requests even though the client has disconnected. For example, a consumer may send LeaveGroup and disconnect
+        # without waiting for the response. However, drop the queued requests if the client had stopped reading responses.
         if self._is_blocked:
             self._discard_buffered_input()
         if self._throttle_timer is not None and not self._have:
@@ -320,7 +320,7 @@ class ServerConnection(asyncio.Protocol):
         """Called when a partially sent response cannot be completed, which makes the connection unusable."""
         log.info("dropped connection %d from %s: %s", self._id, self.info.client_host, error)
         if self.tap is not None:
-            # The file sender has already discarded its unsent data. Record whether the client or the broker caused the failure.
+            # FileSender has already discarded its unsent data. Record whether the client or the broker caused the failure.
             self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
         self._record_close(None, error, is_by_client=False)
         self.drop()
@@ -405,7 +405,7 @@ class ServerConnection(asyncio.Protocol):
         self._apply_backpressure()
 
     def ruled(self) -> None:
-        """Called when a fault rule's effect on the current request changes."""
+        """Called when a fault injection rule changes how the current request is handled."""
         if self.tap is not None:
             self.tap.ruled()
 
@@ -561,7 +561,7 @@ class ServerConnection(asyncio.Protocol):
         stats = self.info.stats
         size = error_code = 0
         has_errors = stats.last_error != ""
-        # connection_lost is called one loop iteration after the transport starts closing.
+        # Check is_closing() too, because connection_lost is not called until one loop iteration after the transport starts closing.
         if transport is not None and chunks and not self._is_silent and not transport.is_closing():
             size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
             if ctx.api_key is not ApiKey.PRODUCE and stats.peer_node_id < 0:
@@ -595,7 +595,7 @@ class ServerConnection(asyncio.Protocol):
                 if files is None:
                     files = self._files = FileSender(self._listener.loop, transport, self.info.stats, self)
             except OSError:
-                # Fall back to the transport, because no file descriptor is available for the file sender.
+                # No file descriptor is available for a FileSender, so write through the asyncio transport instead.
                 transport.writelines([chunk.read() if type(chunk) is FileRegion else chunk for chunk in chunks])
             else:
                 files.send(chunks)
@@ -636,8 +636,8 @@ class ServerConnection(asyncio.Protocol):
         if self._transport is not None:
             self._listener.bad_input(self, reason, detail)
             self._router.errors.closed(self.info, self._request, detail)
-        # Request capture keeps only the first close reason that it is given. The listener is notified first (above), because it may supply
-        # a more specific reason for a failed handshake.
+        # Only the first reported reason for closing a connection is captured. The listener is notified first (above), because it may report
+        # a more specific reason if the handshake failed.
         if self.tap is not None:
             self.tap.closing(ClosingCause.REFUSED, detail)
         self.end()

@@ -28,7 +28,7 @@ from kafkalab.engine.telemetry.streams import instance_of
 
 CONNECTION_INTERVAL_MS: Final = 2 * LEVEL_INTERVAL_MS
 CLOSED_KEPT_MAX: Final = 64
-"""The maximum number of closed connections that a node reports. The limit applies separately to connections with and without errors."""
+"""A node reports at most this many closed connections that had errors, and at most this many that did not."""
 
 
 class LevelSampler:
@@ -55,27 +55,27 @@ class LevelSampler:
         self._gone = [0, 0, 0, 0, 0]
         self._live: set[ServerConnection] = set()
         self._closed = False
-        self._closed_counts = {False: 0, True: 0}  # closed connection counts: True = with errors, False = without
+        self._closed_counts = {False: 0, True: 0}  # the number of closed connections, keyed by whether they had errors
         self.bad_input: Counter[str] = Counter()
 
     def opened(self, connection: ServerConnection) -> None:
-        """Start sampling an accepted connection."""
+        """Start collecting metrics for a newly accepted connection."""
         self._live.add(connection)
         self.touched(connection)
 
     def touched(self, connection: ServerConnection) -> None:
-        """Schedule a sample because this connection's counters have changed."""
+        """Schedule a telemetry update, because this connection's counters have changed."""
         if not connection.is_dirty:
             connection.is_dirty = True
             self._dirty.append(connection)
             self._arm()
 
     def on_outbound_activity(self) -> None:
-        """Schedule a sample because an outbound connection's counters have changed."""
+        """Schedule a telemetry update, because an outbound connection's counters have changed."""
         self._arm()
 
     def closed(self, connection: ServerConnection) -> None:
-        """Stop sampling a closed connection. Its counters remain part of the node's totals."""
+        """Stop collecting metrics for a closed connection. Its counters remain part of the node's totals."""
         self._live.discard(connection)
         for i, value in enumerate(self._counters(connection)):
             self._gone[i] += value

@@ -1,8 +1,8 @@
 """Raises the open file limit as far as the system allows, and shares the file descriptors among the nodes in the process.
 
-The default limit in a shell is 256 on macOS and 1024 on Linux. A cluster and its clients quickly reach it. A process that hosts nodes
-therefore raises its soft limit to the hard limit, as Java does. If the limit is still low, a fixed share of the descriptors is reserved for
-data files. New connections must wait if only reserved descriptors are left.
+The default limit in a shell is 256 on macOS and 1024 on Linux, which a cluster and its clients quickly reach. A process that hosts nodes
+therefore raises its soft limit to the hard limit, as Java does. If the limit is still low, a fixed fraction of the descriptors is reserved
+for data files. New connections must wait if only reserved descriptors are left.
 """
 
 from __future__ import annotations

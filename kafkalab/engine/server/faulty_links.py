@@ -1,4 +1,4 @@
-"""Injects link faults at a node's own sockets, using a wrapper between each connection and its transport.
+"""Injects network faults inside a node, by inserting a wrapper between each connection and its transport.
 
 A node without link faults has no wrappers and no overhead. When a link is blocked or delayed, a :class:`FaultyLink` is inserted between the
 protocol and transport of each connection on that link. The wrapper removes itself once the fault is gone and all held data has been
@@ -88,7 +88,9 @@ def party_of_first_bytes(data: bytes, *, on_controller: bool) -> int | None:
 
 
 class Subject(Protocol):
-    """The interface that an inbound or outbound connection's protocol implements to support link faults."""
+    """The interface that a connection's asyncio protocol implements so that network faults can be injected. Applies to both inbound and
+    outbound connections.
+    """
 
     @property
     def transport(self) -> asyncio.Transport | None:
@@ -132,7 +134,7 @@ class _ConnectionEnd:
 
 
 class FaultyLink(asyncio.Protocol):
-    """Applies link faults to one connection by wrapping its protocol (``subject``)."""
+    """Injects network faults into one connection by wrapping its asyncio protocol (``subject``)."""
 
     def __init__(self, links: NodeLinks, subject: Subject, transport: asyncio.Transport, *, is_new: bool) -> None:
         self._links = links
@@ -166,7 +168,7 @@ class FaultyLink(asyncio.Protocol):
     # --- rules ---------------------------------------------------------------------------------
 
     def refresh(self) -> None:
-        """Apply the current link faults to this connection."""
+        """Apply the currently injected network faults to this connection."""
         faults, now_ms = self._links.faults, self._links.clock.now_ms()
         party = self._party
         self._incoming.set_fault(None if party is None else faults.incoming(party), now_ms)
@@ -364,7 +366,9 @@ class FaultyLink(asyncio.Protocol):
         self._deliver_due()
 
     def end(self, kind: str) -> None:
-        """Called when the wrapped protocol closes the connection. Link faults delay the close in the same way that they delay data."""
+        """Called when the wrapped protocol closes the connection. Injected network faults delay the close in the same way that they delay
+        data.
+        """
         if self._subject_has_ended:
             return
         self._subject_has_ended = True
@@ -471,7 +475,7 @@ class NodeLinks:
         self.chance = chance
         self.faults = LinkFaults(node_id, faults)
         self.active = self.faults.active
-        """Whether any link has a fault. Callers check this first as a fast path."""
+        """Whether any network link has an injected fault. Callers check this first as a fast path."""
         self._subjects = subjects
         self._faulty: dict[FaultyLink, None] = {}
         self._dialling: list[asyncio.Future[None]] = []
@@ -493,8 +497,8 @@ class NodeLinks:
                 waiting.set_result(None)
 
     def attach(self, subject: Subject, *, is_new: bool = False) -> None:
-        """Wrap a connection in a :class:`FaultyLink` if a link fault applies to it. A connection whose peer is not known yet is also
-        wrapped, because a fault might apply.
+        """Wrap a connection in a :class:`FaultyLink` if an injected network fault applies to it. A connection whose peer is not known yet
+        is also wrapped, because a fault might apply.
 
         :param is_new: whether the connection was opened in this event loop iteration.
         """
@@ -532,7 +536,7 @@ class NodeLinks:
                 return
 
     def close(self) -> None:
-        """Close all connections that are affected by link faults, and discard their delayed data."""
+        """Close all connections that are affected by injected network faults, and discard their delayed data."""
         for link in list(self._faulty):
             link.end_now()
         self._faulty.clear()

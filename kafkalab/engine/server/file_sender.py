@@ -33,7 +33,7 @@ def can_send_files(transport: asyncio.BaseTransport) -> bool:
 
 
 class FileSenderOwner(Protocol):
-    """The connection that a file sender reports to."""
+    """The callbacks through which a file sender reports its status to the connection."""
 
     def files_blocked(self) -> None:
         """Called when the socket cannot accept more data for now."""

@@ -35,13 +35,13 @@ ACCOUNTED_APIS: Final = frozenset(
 )
 FOLD_ANSWERS: Final = 128
 FOLD_BYTES: Final = 1 << 18
-"""The thresholds for condensing the tracked Produce responses into offset ranges. This happens after ``FOLD_ANSWERS`` requests or
-``FOLD_BYTES`` bytes have been received. It frees the record batches that the responses refer to.
+"""Tracked Produce responses are reduced to offset ranges once ``FOLD_ANSWERS`` requests or ``FOLD_BYTES`` bytes have been received. This
+frees the record batches that the responses refer to.
 """
 LAST_ANSWERS_MAX: Final = 64
 LAST_ANSWERS_MS: Final = 5_000.0
-"""How long a Produce response is kept after it is sent. At most ``LAST_ANSWERS_MAX`` responses are kept. If the connection breaks, they
-tell the ledger which responses the client may have missed.
+"""How long a Produce response is kept after it is sent. At most ``LAST_ANSWERS_MAX`` responses are kept. If the connection breaks, these
+responses are used to work out which acknowledgements the client may have missed.
 
 Each of these responses keeps its record batches in memory. The oldest responses are dropped early if those batches total more than
 :data:`FOLD_BYTES`.
@@ -53,14 +53,14 @@ UNSENT_MS: Final = 500.0
 disconnect, because the producer may time out and retry before the broker notices that the connection is gone.
 """
 FIRST_BATCHES: Final = 16
-"""How many of a new connection's first batches are reported to the ledger individually. The limit applies per partition.
+"""The number of batches per partition that are reported to the ledger individually at the start of a new connection.
 
 The ledger needs these batches to detect duplicates, because a retry on the new connection can arrive before the original request.
 """
 WATCHED_BATCHES: Final = 512
 WATCHED_UNIT_BITS: Final = 14
-"""When a producer is likely to be retrying, up to ``WATCHED_BATCHES`` of its batches are reported to the ledger individually. A large batch
-counts as several: one extra for every 16 KiB that it contains. This caps the reported data at about 8 MiB.
+"""When a producer is probably retrying, up to ``WATCHED_BATCHES`` of its batches are reported individually. Every 16 KiB in a batch counts
+as one more batch toward that limit, which caps the reported data at about 8 MiB.
 """
 
 _SEQUENCE_ERRORS: Final = frozenset({Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.UNKNOWN_PRODUCER_ID})
@@ -71,13 +71,13 @@ _ProduceResponse = tuple[int, int, float, Sequence[ProduceResult]]
 """A tracked Produce response, as a tuple of (end position in the output stream, request number, timestamp, produce results)."""
 _FetchResults: TypeAlias = "tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]]"
 _Fetched = tuple[int, float, HostedPartition, int, int, int, Sequence[tuple[int, int]] | None]
-"""A tracked fetch result. It holds the position in the connection's output stream, the timestamp, the partition, the leader epoch, the
-start and end offsets, and any known offset gaps.
+"""One partition's fetch result, as recorded for the ledger: (position in the connection's output stream, timestamp, partition, leader
+epoch, start offset, end offset, known offset gaps).
 """
 
 
 class AccountedConnection(SendingConnection, Protocol):
-    """The connection interface that :class:`LedgerAccount` needs."""
+    """The interface that a connection must implement to be tracked by :class:`LedgerAccount`."""
 
     client_id: str
     accepted_ms: float
@@ -137,7 +137,7 @@ class LedgerAccount:
         self._fold_at_count = FOLD_ANSWERS
         self._fold_at_bytes = FOLD_BYTES
         self._last_in_doubt_request = -1
-        """The number of the last request whose response was reported to the ledger as undelivered."""
+        """The number of the last request that was reported to the ledger because its response did not reach the client."""
         self._lanes: dict[tuple[str, int], _WrittenRanges] = {}
         self._gaps: dict[tuple[str, int], deque[tuple[StoredBatch, int]]] = {}
         """Idempotent batches that were appended to the log even though the producer got a retriable error. Each batch is paired with its
@@ -148,7 +148,7 @@ class LedgerAccount:
         self._has_failed = False
         self._is_closed = False
         self._is_broken = True
-        """True unless the client closed the connection gracefully with no Produce request in flight."""
+        """Whether to treat the connection as broken. False only if the client closed it gracefully with no Produce request in flight."""
         self._quiet_end_ms = -1.0
         """The wall-clock time at which the connection closed. Set only if no Produce request or response was in flight at that time."""
 
@@ -216,7 +216,7 @@ class LedgerAccount:
     # --- asked by the node -----------------------------------------------------------------------
 
     def collect(self, now_ms: float, *, is_last: bool) -> bool:
-        """Add this connection's activity to the next ledger report. Return whether this method must be called again for a later report.
+        """Add this connection's activity to the next ledger report. Return True if there will be more to report later.
 
         :param is_last: whether the node is stopping.
         """
@@ -236,8 +236,8 @@ class LedgerAccount:
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
         self._maybe_detach()
-        # If a closed connection still has requests to process, keep it scheduled for the next ledger report. Otherwise, those requests
-        # would go unreported if the node were killed, because the node's final report covers only open or scheduled connections.
+        # If a closed connection still has requests to process, keep it in the queue for the next ledger report. A node's final report
+        # covers only connections that are open or queued, so those requests would otherwise be missed if the node were killed.
         is_active = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
         return is_active or bool(self._answers or self._last_answers or self._fetches)
 
@@ -262,7 +262,7 @@ class LedgerAccount:
     # --- writes ----------------------------------------------------------------------------------
 
     def _summarize_delivered(self) -> None:
-        """Find the Produce responses that have reached the client, and reduce them to ranges of acknowledged offsets."""
+        """Find the Produce responses that have reached the client, and keep only the offset ranges that they acknowledged."""
         answers, lanes, stats = self._answers, self._lanes, self._stats
         receipt = self._connection.receipt
         certain = delivered = receipt.delivered_bytes(self._connection) if answers else 0

@@ -1,4 +1,4 @@
-"""Collects the produce and fetch activity on a broker's connections into the next report for the ledger."""
+"""Accumulates the produce and fetch activity on a broker's connections until it is reported to the ledger."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ def place_of(partition: NamedPartition) -> LogPlace:
 
 
 class ReportDraft:
-    """Accumulates the data for the next ledger report. The per-connection trackers also use this object to access the broker's partitions
-    and clock.
+    """Accumulates the data for the broker's next report on produced and consumed records. It also gives the per-connection trackers access
+    to the broker's partitions and clock.
     """
 
     def __init__(self, context: NodeContext) -> None:
@@ -71,7 +71,7 @@ class ReportDraft:
         return self.clock.wall_ms() - self.clock.offset_ms - self.clock.now_ms()
 
     def place(self, name: str, index: int) -> LogPlace | None:
-        """Return the ledger's identifier for a partition, or None if the partition is not in this broker's metadata."""
+        """Return the :class:`LogPlace` that identifies a partition, or None if the partition is not in this broker's metadata."""
         topic = self.image.topic(name)
         return None if topic is None or index not in topic.partitions else LogPlace(topic.topic_id.int, name, index)
 
@@ -86,14 +86,14 @@ class ReportDraft:
         return is_known
 
     def part(self, client: tuple[str, str], keys: Iterable[tuple[str, int]]) -> None:
-        """Record that a client received all responses for these partitions before it disconnected. The ledger then does not expect retries
-        when the client reconnects.
+        """Record that a client received all responses for these partitions before it disconnected. The client is therefore not expected to
+        retry any batches when it reconnects.
         """
         for key in keys:
             self._met.pop((client, key), None)
 
     def add_attempt(self, attempt: Attempt) -> None:
-        """Add an attempt to produce a batch to the ledger report."""
+        """Add one produce attempt for a batch to the ledger report."""
         if self._batch_bytes > BATCH_BYTES_MAX or read_header(attempt.batch).producer_id >= 0:
             attempt = attempt._replace(batch=attempt.batch[:HEADER_BYTES])
         self._batch_bytes += len(attempt.batch)

@@ -42,7 +42,7 @@ class LedgerReporter(ReportDraft):
             connection.account = LedgerAccount(self, connection, self._mark_changed)
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
-        """Record the topic deletions in a metadata update."""
+        """Record which topics a metadata update has deleted."""
         if self._is_on and delta.deleted_topics:
             self._deleted_topics += [topic_id.int for topic_id in delta.deleted_topics]
             self._arm()
@@ -64,7 +64,7 @@ class LedgerReporter(ReportDraft):
             self._arm()
 
     def stop(self) -> None:
-        """Send the node's final ledger report. Responses that are still unsent are reported as undelivered."""
+        """Send the node's final report to the ledger. Any responses that have not been sent yet are reported as undelivered."""
         if self._is_on:
             self._changed += [
                 connection.account

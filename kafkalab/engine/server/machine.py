@@ -103,7 +103,7 @@ class Machine:
     limit.
     """
     turn_to_open_logs: Callable[[], AbstractContextManager[object]] = nullcontext
-    """Returns a context manager that acts as a lock, so that only one broker opens its logs at a time. It applies to logs that were closed
+    """Returns a lock (a context manager) that lets only one broker open its logs at a time. The lock is used for logs that were closed
     cleanly.
     """
     are_others_serving: Callable[[], bool] = lambda: False

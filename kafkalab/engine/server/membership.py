@@ -52,7 +52,7 @@ class Lifecycle(Protocol):
 
 
 class BrokerMembership(Protocol):
-    """The interface that broker components use in both KRaft and ZooKeeper mode."""
+    """The interface through which a broker's components reach the controller, in both KRaft and ZooKeeper mode."""
 
     @property
     def directory_reports(self) -> DirectoryReports | None:

@@ -31,7 +31,7 @@ def open_metadata_log(metadata_dir: Path, config: BrokerConfig, clock: Clock, st
     :raises StorageError: if the files are unreadable or inconsistent.
     """
     directory = metadata_dir / str(METADATA_PARTITION)
-    # The internal config allows smaller segments in tests.
+    # Tests can use the internal config to get smaller segments.
     segment_bytes = config.get("internal.metadata.log.segment.bytes") or config.get_int("metadata.log.segment.bytes")
     settings = {
         # Disable normal retention. Metadata log segments are deleted once a snapshot covers them, regardless of their age or size.

@@ -13,8 +13,8 @@ from kafkalab.engine.server.affinity import CoreAffinity
 BUSY_S: Final = 0.25
 """A node counts as busy if its calls to :meth:`Neighbour.report_traffic` are at most this many seconds apart."""
 SERVING_S: Final = 1.0
-"""How long a node still counts as serving requests after its last busy period. This grace period covers the pause in traffic while the node
-takes over partition leadership.
+"""A node is still treated as serving requests for this long after it was last busy. This grace period covers the pause in traffic while the
+node takes over partition leadership.
 """
 SMALL_REQUESTS_BYTES_MAX: Final = 2 * 1024 * 1024
 """A node is not pinned to a CPU core if it appends more than this many bytes between calls to :meth:`Neighbour.report_traffic`.
@@ -45,7 +45,7 @@ class Neighbour:
     def report_traffic(self) -> None:
         """Record that this node is handling requests, and update its thread's CPU affinity.
 
-        The node's clock calls this method once for every few dozen request timeouts that it schedules.
+        The node's clock schedules request timeouts, and calls this method after every few dozen of them.
         """
         now, appended_bytes = monotonic(), self._appended_bytes()
         is_busy = now - self._reported_at <= BUSY_S

@@ -63,7 +63,7 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 GIVE_WAY_MS_PER_LOG: Final = 2.0
-"""Roughly how long closing one log delays the other nodes in this process."""
+"""The approximate time for which the other nodes in this process are delayed while this node closes one log."""
 GIVE_WAY_MS_MAX: Final = 2_000.0
 GIVE_WAY_STEP_MS: Final = 50.0
 
@@ -306,16 +306,16 @@ class KafkaNode:
 
     @property
     def ledger(self) -> LedgerReporter:
-        """The component that reports this node's activity to the ledger."""
+        """The component that reports this node's activity to the ledger, which counts lost and duplicated records."""
         return self._connections.ledger
 
     def flush_telemetry(self) -> None:
-        """Report pending gauges and captured requests now, without waiting for the next reporting interval."""
+        """Report pending metrics and captured requests now, without waiting for the next reporting interval."""
         self._clock.sample_now()
         self.capture.flush()
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
-        """Replace all of the node's link faults."""
+        """Replace all of the node's injected network faults."""
         self._connections.links.set(faults)
 
     @property
@@ -426,7 +426,7 @@ class KafkaNode:
         self._clock.call_later(0.0, lambda: self._wait_for_new_leaders(min(logs * GIVE_WAY_MS_PER_LOG, GIVE_WAY_MS_MAX), on_stopped))
 
     def _wait_for_new_leaders(self, patience_ms: float, on_stopped: Callable[[], None]) -> None:
-        """Wait for the new partition leaders to serve their request backlog, and then close this node's files.
+        """Wait for the new partition leaders to work through their queued requests, and then close this node's files.
 
         All brokers run in one process. Without this wait, the thread that closes the files would compete with the new leaders for the GIL.
         Brokers on separate machines do not have this problem.

@@ -1,5 +1,5 @@
-"""Captures the requests on a node's connections and publishes them as telemetry in batches. Each connection has its own recorder, called a
-*tap*.
+"""Captures the requests on a node's connections and publishes them as telemetry in batches. Each connection is recorded by its own
+:class:`Tap`.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, RowCh
 
 BATCH_INTERVAL_MS: Final = 100.0
 CLOCK_STEP_MS: Final = 50.0
-"""The offset between the wall clock and the monotonic clock is updated only if it changes by more than this amount. Ignoring smaller
-changes keeps captured requests in order.
+"""The stored offset between the wall clock and the monotonic clock is updated only if it drifts by more than this amount. Applying every
+small change could put request timestamps out of order.
 """
 READING_S_MAX: Final = 0.001
 READINGS_MAX: Final = 5
@@ -40,9 +40,7 @@ def _wall_offset_ms() -> float:
 
 
 class RowSource(Protocol):
-    """The interface of a *tap*, the object that captures one connection's requests. Each connection stores its tap in the ``tap``
-    attribute.
-    """
+    """The interface for capturing one connection's requests. Each connection stores an implementation in its ``tap`` attribute."""
 
     connection_id: int
     is_changed: bool
@@ -138,8 +136,8 @@ class NodeCapture:
         self._sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
 
     def stop(self) -> None:
-        """Publish the remaining captured requests as telemetry. Requests that are still in progress are left for the cluster host to
-        finalize, just as when a node's process is killed.
+        """Publish the remaining captured requests as telemetry. The cluster host later marks any unfinished requests as ended, just as it
+        does when a node's process is killed.
         """
         self.flush()
         self._is_stopped = True

@@ -126,8 +126,8 @@ class NodeConnections:
         return channel
 
     def adopt(self, connections: Callable[[], Iterable[Subject]], abort: Callable[[], None]) -> None:
-        """Register connections that do not use the Kafka protocol. Registered connections are subject to link faults, and are aborted when
-        the node stops.
+        """Register connections that do not use the Kafka protocol. Registered connections are subject to injected network faults, and are
+        aborted when the node stops.
         """
         self._adopted.append((connections, abort))
 

@@ -25,4 +25,4 @@ class NodeContext:
     image: MetadataImage
     """The committed metadata that this node has received so far."""
     fail: Callable[[str], None]
-    """Terminates the node with the given reason."""
+    """Terminates the node. The argument is the reason for the failure."""

@@ -99,7 +99,7 @@ class PeerConnection(asyncio.Protocol):
             self._transport.writelines(chunks)
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        # uvloop's transports do not subclass asyncio's.
+        # The cast is needed because uvloop's transports do not subclass ``asyncio.Transport``.
         transport = cast(asyncio.Transport, transport)
         if self.is_gone:
             transport.abort()

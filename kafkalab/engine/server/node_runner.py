@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.rules import RuleState
 log = logging.getLogger(__name__)
 
 HANDOVER_FRACTION: Final = 0.7
-"""The fraction of the stop timeout allowed for transferring leadership."""
+"""The fraction of the shutdown timeout that a node may spend transferring leadership."""
 KILL_WAIT_S: Final = 10.0
 FILES_WAIT_S: Final = 300.0
 FAULT_POLL_S: Final = 0.1
@@ -120,7 +120,7 @@ class NodeRunner:
         self._execute(lambda node: node.set_disk_faults(faults))
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
-        """Replace the node's link faults, and wait for the change to take effect."""
+        """Replace the node's injected network faults, and wait for the change to take effect."""
         self._execute(lambda node: node.set_link_faults(faults))
 
     def set_rules(self, states: tuple[RuleState, ...]) -> None:
@@ -140,7 +140,7 @@ class NodeRunner:
         self._execute(lambda node: node.capture.configure(settings))
 
     def flush_telemetry(self) -> None:
-        """Make the node report its gauges and captured requests now. Does not wait for a paused node."""
+        """Make the node report its current state and captured requests immediately. Does not wait for a paused node."""
         self._execute(lambda node: node.flush_telemetry())
 
     def visit(self, function: Callable[[Any], Any], timeout: float) -> Any:

@@ -86,7 +86,7 @@ class NodeSpec:
     themselves.
     """
     zookeeper_servers: Mapping[int, Address] = field(default_factory=dict)
-    """The addresses in ``zookeeper_connect``, keyed by node id. They are needed to inject network faults. The mapping is empty if the
+    """The addresses in ``zookeeper_connect``, keyed by node id. They are used for network fault injection. The mapping is empty if the
     ZooKeeper ensemble is external.
     """
     ensemble: Mapping[int, Address] = field(default_factory=dict)

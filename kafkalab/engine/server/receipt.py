@@ -66,7 +66,7 @@ class Receipt:
     def __init__(self) -> None:
         self.read_bytes = 0
         """The number of response bytes that are known to have reached the client while the connection was open. If the connection is reset,
-        all later bytes are assumed not to have been read.
+        any later bytes are treated as unread.
         """
         self.has_unsent = False
         """Whether some response data was still unsent at the last check. If so, a new request does not prove that the client received the
@@ -85,7 +85,7 @@ class Receipt:
 
     @property
     def is_final(self) -> bool:
-        """Whether no more data can reach the client."""
+        """Whether the client can no longer receive any data."""
         return self._final_bytes is not None
 
     def answering(self, connection: SendingConnection, size: int) -> None:
@@ -101,8 +101,7 @@ class Receipt:
         self._non_produce_span = (sent, sent + size)
 
     def answering_late(self, connection: SendingConnection) -> None:
-        """Check whether the connection has been reset. Called when a Produce response is about to be written to a connection that has been
-        idle.
+        """Check whether the connection has been reset. Called just before writing a Produce response to an idle connection.
 
         If the connection has not been reset, the earlier responses were delivered, even if the client has since timed out.
         """
@@ -142,8 +141,8 @@ class Receipt:
                 # the OS accepted the data but the client never read it. This is because Java half-closes a socket before closing it.
                 self.accepted_bytes = max(min(taken, self.write_ends[0]), min(taken - 1, acknowledged_bytes(transport)))
             begins, ends = self._non_produce_span
-            # Closing a socket with unread data causes a reset. If the last response was not a Produce response, that response alone may
-            # explain the reset. In that case, assume that the client's OS accepted all earlier data.
+            # A client resets the connection if it closes its socket without reading all the data. If the last response was not a Produce
+            # response, it may be the only data that was left unread. In that case, assume that the client's OS accepted all earlier data.
             is_explained = isinstance(reset, ConnectionResetError) and ends == connection.info.stats.bytes_out
             taken = min(taken, max(self.read_bytes, begins) if is_explained else self.read_bytes)
         self._final_bytes, self.is_reset, self.has_unsent = taken, reset is not None, False

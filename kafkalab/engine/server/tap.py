@@ -1,6 +1,6 @@
 """Captures one connection's activity. Each request and its response are stored together as one *row*.
 
-Captured requests are buffered until the node collects them. At that point, the node checks whether each response reached the client (see
+Captured requests are buffered here until the node drains the buffer. The node then checks whether each response reached the client (see
 :mod:`~kafkalab.engine.server.receipt`).
 """
 
@@ -87,7 +87,7 @@ class TapOwner(Protocol):
     name_of: Callable[[uuid.UUID], str | None]
 
     def changed(self, tap: Tap) -> None:
-        """Schedule the collection of a connection's newly captured requests."""
+        """Signal that new requests have been captured on a connection, so that they are collected later."""
 
 
 class _ReceivedRequest(NamedTuple):
@@ -106,7 +106,7 @@ class _ReceivedRequest(NamedTuple):
 class Tap:
     """Captures the requests and responses on one connection.
 
-    Capturing stops after the first request if that request shows that the capture settings exclude this connection.
+    Capturing stops if the first request reveals that this connection is excluded by the capture settings.
     """
 
     def __init__(self, owner: TapOwner, connection: TappedConnection, *, is_new: bool) -> None:
@@ -442,8 +442,8 @@ class Tap:
             queued = islice(self._read_requests(self._connection.waiting_bytes()), QUEUED_SHOWN_MAX)
             yield TROUBLE_KIND, Delivery.QUEUED, [self._row(asked, None) for asked, _ in queued]
         if not self._is_closed:
-            # A killed process cannot report that its connections closed. Send the "connection closed" entry to the capture buffer in
-            # advance, so that it can be shown if the process is killed.
+            # A killed process cannot report that its connections closed. Write a "connection closed" entry to the request capture buffer in
+            # advance, to be shown if the process is killed.
             yield CONNECTION_KIND, Delivery.NOT_EXPECTED, [self._closing_row()]
 
     def _describe(self, wall_offset_ms: float) -> CapturedConnection:

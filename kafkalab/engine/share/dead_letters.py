@@ -1,9 +1,10 @@
 """Writes a dead-letter record for each record that a share group rejected or failed to process (KIP-1191).
 
-Dead letters are written at least once. After a leader change, they are written again for any records that are still in the archiving state.
+Dead-letter records are written at least once. After a leader change, they are written again for any records that are still in the Archiving
+state.
 
-Each dead letter has headers that identify the original record and the cause of the failure. All dead letters from one partition go to the
-same partition of the dead-letter topic.
+Each dead-letter record has headers that identify the original record and the cause of the failure. All dead-letter records for one source
+partition go to the same partition of the dead-letter topic.
 """
 
 from __future__ import annotations
@@ -31,7 +32,7 @@ if TYPE_CHECKING:
 ENABLED: Final = "errors.deadletterqueue.group.enable"
 RETRY_MS: Final = 250.0
 DELIVERY_TIMEOUT_MS: Final = 120_000.0
-"""Matches the producer default for ``delivery.timeout.ms``."""
+"""The same value as the producer's default ``delivery.timeout.ms``."""
 BATCH_BYTES_MAX: Final = 256 * 1024
 _FRAMING_BYTES: Final = 100
 """A generous estimate, in bytes, of the size of a batch header. It also serves as an upper bound on each record's overhead (lengths and
@@ -65,7 +66,7 @@ class DeadLetterWriter:
     def topic(self, name: str) -> TopicImage | None:
         """Return the dead-letter topic, or None while it is being created.
 
-        :raises ApiError: if the topic cannot be used for dead letters.
+        :raises ApiError: if the topic cannot be used as a dead-letter topic.
         """
         prefix = self.config.get("errors.deadletterqueue.topic.name.prefix") or ""
         if name.startswith("__") or not name.startswith(str(prefix)):
@@ -178,7 +179,7 @@ def _letters(share: SharePartition, runs: Sequence[OffsetRun], now_ms: int) -> I
 def _read_batch(log: Log, offset: int) -> tuple[dict[int, Record], int]:
     """Return the records and the end offset of the batch at ``offset``.
 
-    If a record is missing or unreadable, its dead letter contains only headers.
+    If a record is missing or unreadable, the corresponding record in the dead-letter topic contains only headers.
     """
     end = offset + 1
     try:

@@ -83,8 +83,8 @@ class WaitingShareFetch:
     def collect(self, fetch: FetchOperation) -> tuple[list[PartitionResponse | None], int]:
         """Read the records that could be acquired now, and decide whether the fetch should complete.
 
-        The second return value takes the place of a byte count, but is only a flag: 1 if the fetch should complete, or 0 if it should keep
-        waiting.
+        For an ordinary fetch, the second return value is a byte count. Here it is only a flag: 1 if the fetch should complete, or 0 if it
+        should keep waiting.
         """
         self._offers = {}
         if self._session.is_closed:

@@ -1,8 +1,8 @@
 """Manages a broker's share sessions and the share-partitions that it leads.
 
 A share-partition is loaded when its group first fetches from it, and is closed when the leader epoch changes. It is also closed when the
-group has no sessions left on this broker. The offsets of an empty group can be altered or deleted without the leader being notified, so the
-loaded state could otherwise become stale.
+group has no sessions left on this broker. This avoids stale state, because the leader is not notified when an empty group's offsets are
+altered or deleted.
 """
 
 from __future__ import annotations
@@ -66,7 +66,7 @@ class ShareLeader:
     def open_session(self, group_id: str, holder: LockHolder) -> ShareSession | None:
         """Open a share session for a member, or return None if the session limit is reached.
 
-        A member that replaces its session keeps its acquisition locks.
+        If the member already has a session, the session is replaced and the member keeps its acquisition locks.
         """
         group = self._groups.get(group_id) or _GroupState(delivery_settings(self._config, self._image, group_id))
         if (former := group.sessions.get(holder.member_id)) is not None:
@@ -164,7 +164,9 @@ class ShareLeader:
     # --- leadership and settings -----------------------------------------------------------------
 
     def on_leader(self, tp: TopicPartition, leader_epoch: int) -> None:
-        """Force a reload of the partition's share group state, because another leader may have changed that state since it was loaded."""
+        """Force a reload of the partition's share group state, because another broker may have changed the state while it was the
+        leader.
+        """
         for share in [share for group in self._groups.values() if (share := group.shares.get(tp)) is not None]:
             if share.leader_epoch != leader_epoch:
                 share.close(ApiError(Errors.NOT_LEADER_OR_FOLLOWER))

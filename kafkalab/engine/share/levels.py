@@ -49,8 +49,8 @@ class InFlightLevels:
     def forget(self, share: SharePartition, *, is_unused: bool) -> None:
         """Stop reporting telemetry for a share-partition.
 
-        Removing the telemetry is delayed in one case: a record has just failed its final delivery attempt, and the group's last member has
-        since left. The delay gives the diagnostic checks time to see the failure.
+        The telemetry is kept a little longer if a record has just failed its final delivery attempt and the group's last member has since
+        left. This gives the diagnostic checks time to see the failure.
         """
         self._changed.pop(share, None)
         key, since_ms = self._key(share), self._clock.wall_ms() - LINGER_MS

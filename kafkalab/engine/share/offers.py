@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 
 
 class RecordOffer(NamedTuple):
-    """Records that have been read from the log but not yet acquired by a share consumer. The offer covers the available records from offset
-    ``first`` (inclusive) to ``end`` (exclusive).
+    """The records that are available to a share consumer, from offset ``first`` (inclusive) to ``end`` (exclusive). They have been read
+    from the log but not yet acquired.
     """
 
     first: int

@@ -291,7 +291,9 @@ class SharePartition:
             self._move(run, AVAILABLE)
 
     def skip(self, first: int, end: int) -> None:
-        """Archive the available offsets in a range. Used for records that were aborted or removed by compaction."""
+        """Move the records in a range from the Available state to the Archived state. Used for records that were aborted or removed by
+        compaction.
+        """
         for run in self.window.cut(first, end, AVAILABLE):
             self._move(run, DeliveryState.ARCHIVED)
         self.window.may_have_available = True

@@ -22,13 +22,13 @@ class DeliverySettings(NamedTuple):
     reads_committed: bool = False
     may_renew: bool = True
     dead_letter_topic: str = ""  # empty if the group has no dead-letter topic
-    copies_records: bool = False  # whether dead letters include the original record's key and value
+    copies_records: bool = False  # whether records in the dead-letter topic include the original key and value
     ignored_dead_letter_topic: str = ""  # the configured dead-letter topic, if it is ignored because share.version is too low
 
     @property
     def reset_duration_ms(self) -> int:
-        """Return the duration specified by a ``by_duration:PnDTnHnMn.nS`` offset reset strategy. The value was validated when the config
-        was set.
+        """Return the duration from an offset reset strategy of the form ``by_duration:PnDTnHnMn.nS``. The value was already validated when
+        the config was set.
         """
         parts = re.findall(r"([\d.]+)([DHMS])", self.offset_reset.upper().replace(",", "."))
         return int(sum(float(number) * _UNITS_MS[unit] for number, unit in parts))

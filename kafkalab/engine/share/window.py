@@ -53,8 +53,8 @@ class OffsetRun:
     state: DeliveryState = AVAILABLE
     delivery_count: int = 0
     width: int = 0
-    """The number of offsets in the range in which these records were first delivered. Used to limit how many records are redelivered at a
-    time.
+    """The size of the offset range that contained these records when they were first delivered. Used to limit how many records are
+    redelivered at a time.
     """
     holder: LockHolder = NO_HOLDER
     lock_ends_ms: float = 0.0
@@ -80,7 +80,7 @@ class DeliveryPlan(NamedTuple):
 class DeliveryWindow:
     """The in-flight offsets of a share-partition.
 
-    All offsets below ``start_offset`` are complete. Offsets at or above ``end_offset`` have never been delivered.
+    All records below ``start_offset`` have reached a final state. Records at or above ``end_offset`` have never been delivered.
 
     :raises ApiError: UNKNOWN_SERVER_ERROR, as in Kafka, if the stored state batches are inconsistent.
     """
@@ -108,7 +108,7 @@ class DeliveryWindow:
         in-flight window has room.
 
         If a record crashes its consumer, all records delivered with it fail too. Like Kafka, the broker tries to isolate the bad record.
-        Once records have used half of their delivery attempts, it delivers fewer of them at a time with each attempt. On the last attempt,
+        Once half of the allowed delivery attempts have failed, each further attempt delivers fewer records at a time. On the last attempt,
         each record is delivered alone.
         """
         runs = [run for run in self.runs if run.is_available and run.first < bound] if self.may_have_available else []

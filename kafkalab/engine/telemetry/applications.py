@@ -43,7 +43,7 @@ class ApplicationKey(NamedTuple):
 
 
 class TopicWrites(NamedTuple):
-    """Counts of the records that an application has sent to a topic, summed over all runs of the application."""
+    """Counts of the records that an application has sent to a topic. The counts accumulate across application restarts."""
 
     topic: str
     acknowledged: int = 0
@@ -69,7 +69,7 @@ class PartitionReads(NamedTuple):
 
     partition: int
     first_offset: int = -1
-    """The first offset that the application fetched in its most recent run."""
+    """The first offset that the application fetched since it last started."""
     position: int = -1
     """The offset after the last fetched record."""
     committed: int = -1
@@ -78,7 +78,7 @@ class PartitionReads(NamedTuple):
 
 
 class TopicReads(NamedTuple):
-    """Counts of the records that an application has fetched from a topic, summed over all runs of the application."""
+    """The number of records that an application has fetched from a topic, accumulated across application restarts."""
 
     topic: str
     group: str = ""
@@ -134,7 +134,7 @@ class InstanceSummary(NamedTuple):
 class ApplicationSummary(ByFields):
     """A summary of a client application's progress, current state and timing.
 
-    The cluster host publishes these summaries while request capture is enabled.
+    These summaries are published only while request capture is enabled.
     """
 
     name: str

@@ -1,7 +1,7 @@
 """Cluster events. Each change is reported once, together with its cause.
 
 Each event is emitted by the component responsible for the change, after the change is committed. The active controller reports leader and
-ISR changes, the group coordinator reports rebalances, and the cluster host reports killed nodes. Timestamps are fractional milliseconds
+ISR changes, the group coordinator reports rebalances, and KafkaLab itself reports killed nodes. Timestamps are fractional milliseconds
 since the Unix epoch. Events are plain values and can be pickled.
 """
 
@@ -144,7 +144,7 @@ class TopicCreationFailed(Event):
     topic: str
     cause: str  # a description of the failure, e.g. default.replication.factor is 3 but there is only 1 broker
     error: str = ""  # the Kafka error name, e.g. "INVALID_REPLICATION_FACTOR"
-    is_untold: bool = False  # True if the client is not told why topic creation failed, and this is the first topic to fail for that reason
+    is_untold: bool = False  # True if the client is not told the cause; set only for the first topic that fails for this reason
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -238,7 +238,8 @@ class LogRecovered(Event):
     partition: int
     log_end_offset: int
     cut_bytes: int
-    kept_files: tuple[str, ...] = ()  # backups of the truncated data; not created if only a partially written final batch was removed
+    # Backup files with the data that was truncated; no backup is made if only an incomplete final batch was removed.
+    kept_files: tuple[str, ...] = ()
     missing_offsets: int = 0  # the number of offsets missing between the log end and the checkpointed recovery point
     # The number of trailing zero bytes in the log; set only if the zeroed region is large enough to have held more than one batch.
     zeroed_bytes: int = 0
@@ -470,5 +471,5 @@ class ClockJumped(Event):
 
     node: int
     seconds: float  # how far the clock was moved
-    offset_seconds: float  # the sum of all jumps, i.e. how far the node's clock is ahead of the system clock
+    offset_seconds: float  # how far the node's clock is now ahead of the system clock, after all injected clock jumps
     cause: str

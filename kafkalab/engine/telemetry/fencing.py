@@ -21,11 +21,10 @@ FENCED_KEYS: Final = {key_class: spec.lifetime for key_class, spec in KEY_SPECS.
 
 
 class GaugeFence:
-    """Detects stale gauge updates by comparing the leadership terms in which they were reported. A coordinator epoch is one example of such
-    a term.
+    """Rejects stale telemetry from a former leader by comparing leadership terms, such as coordinator epochs.
 
-    Each gauge value includes the leadership term in which it was reported. Removing a gauge sends no value, and therefore no term. A
-    removal is assumed to belong to the last term that the same node reported.
+    Each reported value includes the node's leadership term. An update that removes a value has no term, so it is assumed to have the last
+    term that the same node reported.
     """
 
     def __init__(self) -> None:
@@ -33,11 +32,11 @@ class GaugeFence:
         self._tombstones: OrderedDict[LevelKey, float] = OrderedDict()
 
     def accepts(self, key: LevelKey, value: Level | None, current: Level | None, node_id: int | None) -> bool:
-        """Return whether the gauge value ``current`` may be replaced with ``value``. The key's class must be in ``FENCED_KEYS``."""
+        """Return whether ``value`` may replace the ``current`` telemetry value. The key's class must be in ``FENCED_KEYS``."""
         lifetime = FENCED_KEYS[type(key)]
         if lifetime is Lifetime.COORDINATOR:
-            # Always allow a coordinator to remove a gauge. A broker has a separate epoch for each partition that it coordinates, so there
-            # is no way to tell which epoch to check the removal against.
+            # Always allow a coordinator to remove a telemetry value. The removal cannot be checked for staleness, because the broker has a
+            # separate epoch for each partition that it coordinates and we cannot tell which epoch applies.
             return value is None or current is None or _term(value, lifetime) >= _term(current, lifetime)
 
         if value is None:

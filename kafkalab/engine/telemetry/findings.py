@@ -91,6 +91,6 @@ class Finding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FindingsLevel:
-    """All findings, most urgent first. The cluster host publishes this gauge only if there is at least one finding."""
+    """All findings (detected client problems), most urgent first. Published only if there is at least one."""
 
     findings: tuple[Finding, ...]

@@ -35,14 +35,14 @@ class TelemetrySink(Protocol):
         """Report an event."""
 
     def level(self, key: LevelKey, value: Level | None) -> None:
-        """Set the latest value of a gauge; None removes it."""
+        """Set the latest value for a telemetry key. Passing None removes the key."""
 
     def capture(self, batch: CapturedBatch) -> None:
         """Store a batch of captured requests."""
 
     @property
     def keeps_ledger(self) -> bool:
-        """Whether the ledger is enabled. If not, brokers collect no data for it."""
+        """Whether the ledger, which tracks record delivery, is enabled. If not, brokers collect no data for it."""
 
     def tally(self, report: NodeReport) -> None:
         """Forward a broker's report of produced and fetched records to the ledger."""
@@ -52,11 +52,13 @@ class BatchSink(TelemetrySink, Protocol):
     """A sink that also accepts telemetry from another process."""
 
     def take_in(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int) -> None:
-        """Add a batch of telemetry atomically. The gauges in a batch are unordered, so a partially applied batch could be inconsistent."""
+        """Add a batch of telemetry atomically. The values in a batch are unordered, so applying only part of it could leave an inconsistent
+        state.
+        """
 
 
 class HubSubscription:
-    """A reader's subscription to the hub. Each subscription has its own queue and is drained by a single thread."""
+    """A reader's subscription to the telemetry hub. Each subscription has its own queue and is drained by a single thread."""
 
     def __init__(self, hub: TelemetryHub, events_kept_max: int) -> None:
         self._hub = hub
@@ -100,13 +102,13 @@ class HubSubscription:
             return events, levels, self._dropped
 
     def close(self) -> None:
-        """Stop receiving events and gauges."""
+        """Stop receiving events and state updates."""
         with self._hub._lock:
             self._hub._readers.discard(self)
 
 
 class TelemetryHub:
-    """Collects events and gauges from all nodes and distributes them to readers."""
+    """Collects events and state updates from all nodes and distributes them to readers."""
 
     keeps_levels = True
 
@@ -120,8 +122,8 @@ class TelemetryHub:
         """Called with each event on the reporting thread, before the event is delivered to readers. Used for logging."""
         self.requests: Final = RequestRing()
         self.on_capture: Callable[[CapturedBatch], None] = self.requests.add
-        """Receives batches of captured requests. A node that runs in its own process replaces this callback, so that the batches are sent
-        to the cluster host.
+        """Receives batches of captured requests. If a node runs in its own process, it replaces this callback with one that sends the
+        batches to the parent process.
         """
         self.on_tally: Callable[[NodeReport], None] | None = None
         """Receives the brokers' ledger reports. Must be set before the nodes start."""
@@ -153,10 +155,10 @@ class TelemetryHub:
                     reader._news.notify()
 
     def level(self, key: LevelKey, value: Level | None, node_id: int | None = None) -> None:
-        """Set the latest value of a gauge, or remove the gauge if the value is None. ``node_id`` is the reporting node, if any.
+        """Set the latest telemetry value for a key, or remove the key if the value is None. ``node_id`` is the reporting node, if any.
 
-        If a gauge's value has not changed, it is normally not sent to readers again. However, it is resent if an event has been emitted
-        since the last update, because readers may have changed their state in response to that event.
+        An unchanged value is normally not sent to readers again. However, it is resent if an event has been emitted since the last update,
+        because readers may have changed their state in response to that event.
         """
         with self._lock:
             if value is None:
@@ -174,10 +176,10 @@ class TelemetryHub:
                     reader._news.notify()
 
     def _store(self, key: LevelKey, value: Level | None, node_id: int | None) -> None:
-        """Store a gauge update, unless it comes from a former controller, coordinator or ZooKeeper leader.
+        """Store a new telemetry value, unless it comes from a former controller, coordinator or ZooKeeper leader.
 
-        If the update is rejected as stale, readers are sent the gauge's current value again. They may have derived incorrect state from the
-        former leader's events, and the resent value corrects it.
+        If the update is rejected as stale, the current value is sent to readers again. This corrects any state that they have derived from
+        the former leader's events.
         """
         if type(key) in FENCED_KEYS and not self._fence.accepts(key, value, self._levels.get(key), node_id):
             return
@@ -187,7 +189,9 @@ class TelemetryHub:
             self._levels[key] = value
 
     def take_in(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int, node_id: int | None = None) -> None:
-        """Add telemetry drained from the hub of another process. Events dropped by that hub are added to this hub's drop count."""
+        """Add telemetry that was collected in another process. Any events that were dropped there are added to the local count of dropped
+        events.
+        """
         for event in events:
             self.on_event(event)
         with self._lock:
@@ -196,8 +200,8 @@ class TelemetryHub:
             are_counters = not events and all(
                 type(key) in _COUNTER_KEYS and value is not None and key in self._levels for key, value in levels.items()
             )
-            # Apply gauge removals last. The other updates provide the node's current leadership term, which is needed to tell whether a
-            # removal is stale.
+            # Apply removals last. The other updates provide the node's current leadership term, which is needed to tell whether a removal
+            # is stale.
             for key, value in sorted(levels.items(), key=lambda update: update[1] is None):
                 self._store(key, value, node_id)
             for reader in self._readers:
@@ -211,7 +215,7 @@ class TelemetryHub:
                     reader._news.notify()
 
     def open_reader(self, events_kept_max: int = EVENTS_KEPT_MAX) -> HubSubscription:
-        """Open a subscription. The reader receives all current gauges, but only events that are emitted after this call."""
+        """Subscribe to telemetry. The reader receives all current values, but only the events that are emitted after this call."""
         reader = HubSubscription(self, events_kept_max)
         with self._lock:
             reader._changed.update(self._levels)
@@ -219,7 +223,7 @@ class TelemetryHub:
         return reader
 
     def levels(self) -> dict[LevelKey, Level]:
-        """A copy of all current gauges."""
+        """A copy of all current telemetry values."""
         with self._lock:
             return dict(self._levels)
 

@@ -14,7 +14,8 @@ BUILT_IN_PREFIX: Final = "kafkalab."
 BUILT_IN_CONFIG: Final = {"client.software.name": f"{BUILT_IN_PREFIX}confluent-kafka-python"}
 """The config that identifies a librdkafka client as one of KafkaLab's built-in clients.
 
-A built-in client may run in the same process as the user's clients, so it is named after its client id rather than its process.
+A built-in client's application name comes from its client id. The process cannot identify it, because the user's clients may run in the
+same process.
 """
 DEMO_APPLICATIONS: Final = {
     "demo-producer": "demo-shop",

@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 
 LOG_LINES_MAX: Final = 5_000
-"""The number of log lines kept per Java process. The cluster host and the UI use the same limit."""
+"""The number of log lines kept per Java process. :class:`ClusterHost` and the UI use the same limit."""
 
 
 class JavaKind(StrEnum):
@@ -52,9 +52,9 @@ class JavaProgram(ByFields):
     group: str
     """The Connect worker group id, or the Streams application id."""
     url: str = ""
-    """A worker's REST address, such as ``http://127.0.0.1:8083``."""
+    """The URL of a Connect worker's REST API, such as ``http://127.0.0.1:8083``."""
     pid: int | None = None
-    """The process id of the most recent run."""
+    """The id of the most recently started process."""
     failure: str = ""
     """The reason the process failed."""
     folder: str = ""

@@ -1,4 +1,4 @@
-"""Types that let a gauge key declare its value type and lifetime.
+"""Types that let each telemetry key declare the type and lifetime of its value.
 
 Keys are named tuples, which cannot have base classes or class attributes, so each key class defines a static ``spec()`` method instead.
 """
@@ -19,29 +19,29 @@ class Lifetime(Enum):
     """
 
     NODE = auto()
-    """The gauge is removed when the node identified by the key's ``node_id`` exits, or when the cluster host process dies."""
+    """The telemetry value is removed when its node (the key's ``node_id``) exits, or when the process that hosts the cluster dies."""
     HOST = auto()
-    """The gauge is removed when the cluster host process dies."""
+    """The telemetry value is removed when the process that hosts the cluster dies."""
     COORDINATOR = auto()
-    """The gauge is kept so that the next coordinator can update it. Updates with an older ``coordinator_epoch`` are ignored."""
+    """The value is kept so that the next coordinator can update it. Updates with an older ``coordinator_epoch`` are ignored."""
     CONTROLLER = auto()
-    """The gauge is kept so that the next controller can update it. Updates with an older ``controller_since_ms`` are ignored."""
+    """The value is kept so that the next controller can update it. Updates with an older ``controller_since_ms`` are ignored."""
     ZOOKEEPER_LEADER = auto()
-    """The gauge is kept so that the next ZooKeeper leader can update it. Updates with an older ``epoch`` are ignored."""
+    """The value is kept so that the next ZooKeeper leader can update it. Updates with an older ``epoch`` are ignored."""
     CLUSTER = auto()
-    """The gauge is kept after the reporting node exits, because it describes stored data or past activity."""
+    """The value is kept after the node that reported it exits, because it describes stored data or past activity."""
 
 
 class KeySpec(NamedTuple, Generic[V_co]):
-    """Declares the value type and lifetime shared by all gauges with the same key class."""
+    """Declares the type and lifetime of the telemetry values stored under one key class."""
 
     value_type: type[V_co]
     lifetime: Lifetime
-    is_counter: bool = False  # True if the gauge changes on every heartbeat; such updates do not need to wake polling readers
+    is_counter: bool = False  # True if the value changes on every heartbeat; readers do not need to be woken up for such changes
 
 
 class TypedKey(Protocol[V_co]):
-    """A gauge key from which a type checker can infer the type of the gauge's value."""
+    """A telemetry key that lets a type checker infer the type of the associated value."""
 
     def spec(self) -> KeySpec[V_co]: ...
 

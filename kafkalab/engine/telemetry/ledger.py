@@ -18,12 +18,12 @@ LedgerCause = Literal[
     "unreplicated",  # lost: the record was acknowledged with acks=1 before the next leader had replicated it
     "incomplete_leader",  # lost: the record was acknowledged with acks=all, but a replica that did not have it became leader
     "not_on_disk",  # lost: the same broker became leader again, but the end of its log is missing
-    "error",  # duplicated, reordered or in doubt: the producer received an error response
-    "no_answer",  # duplicated, reordered or in doubt: the producer received no response
-    "acks_0",  # in doubt: the producer requested no acknowledgement
+    "error",  # the producer received an error response; applies to duplicated, reordered and in-doubt records
+    "no_answer",  # records were duplicated, reordered or left in doubt because the producer received no response
+    "acks_0",  # outcome unknown: the producer did not request an acknowledgement
     "new_consumer",  # fetched again: a consumer started at the committed offset after a crash, rebalance or reset
     "seek",  # fetched again or skipped: a consumer changed its position
-    "not_accepted",  # fetched again: a share group received the records again, because the broker had not marked them as accepted
+    "not_accepted",  # fetched again: the records were redelivered to a share group, because the broker had not marked them as accepted
     "commit",  # skipped: a commit or an offset reset advanced the group's offset beyond records that it never received
     "deleted",  # skipped: the records were removed by retention or by a DeleteRecords request
 ]
@@ -31,14 +31,14 @@ LedgerCause = Literal[
 LedgerLimit = Literal[
     "acks_0",  # the producer requested no acknowledgements, so missing records do not count as lost
     "unreported",  # a leader's process exited before it had reported all of its activity
-    "broken_connection",  # a non-idempotent producer's connection broke, so some requests or responses may have been lost
+    "broken_connection",  # a non-idempotent producer lost its connection, so some requests or responses may not have arrived
     "bounds",  # there was more activity than the ledger can track in detail
     "shared_client_id",  # consumers in different groups share a client id, and Fetch requests do not include the group id
 ]
 """The reasons why one of the ledger's record counts may be lower than the true number."""
 _LIMITED_COUNTS: Final = {"acks_0": ("lost",), "broken_connection": ("reordered", "in_doubt")}
-"""Maps each reason for incomplete tracking (``LedgerLimit``) to the ledger counts that may be too low as a result. A reason that is not
-listed affects all counts.
+"""For each reason why tracking can be incomplete (``LedgerLimit``), lists the ledger counts that may be too low. Any other reason affects
+all counts.
 """
 
 
@@ -170,8 +170,8 @@ class LedgerEntriesKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LedgerLevel(ByFields):
-    """The ledger's record counts for a topic, reported by the cluster host. The counts include records whose detailed entries have been
-    evicted from the ledger.
+    """The ledger's record counts for a topic, as reported by :class:`ClusterHost`. Records are still counted after the ledger has discarded
+    their details.
     """
 
     producers: tuple[ProducerCounts, ...] = ()
@@ -189,18 +189,20 @@ class LedgerLevel(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LedgerEntriesLevel(ByFields):
-    """The most recent ledger entries for a partition, sorted by time. The cluster host publishes this gauge only if there are entries."""
+    """The most recent ledger entries for a partition, sorted by time. Published only if the partition has entries."""
 
     entries: tuple[LedgerEntry, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RecordsLost(Event):
-    """Emitted by the cluster host when records that were acknowledged in ``leader_epoch`` are missing from a later leader's log."""
+    """Emitted by :class:`ClusterHost` when records that were acknowledged in ``leader_epoch`` are missing from a later leader's log."""
 
     topic: str
     partition: int
-    records: int  # newly lost records; unlike the offset range, this excludes losses already reported for this leader epoch
+    # The number of newly lost records; losses already reported for this leader epoch are not counted, although the offset range includes
+    # them.
+    records: int
     start_offset: int
     end_offset: int
     leader_epoch: int

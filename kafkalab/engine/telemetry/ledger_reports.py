@@ -86,8 +86,8 @@ class Attempt(NamedTuple):
     at_ms: float
     answered_ms: float
     batch: bytes
-    """The encoded batch. It is truncated to its header if the header alone identifies the batch, or if the ledger report would otherwise be
-    too large.
+    """The encoded batch. Only the header is included if that is enough to identify the batch, or if the report would otherwise be too
+    large.
     """
     quiet_end_ms: float = -1.0
     """The time when the producer's connection closed. Set only if the broker had no write in flight on that connection."""
@@ -96,7 +96,7 @@ class Attempt(NamedTuple):
 
 
 class Rejection(NamedTuple):
-    """A batch that received an error and was not appended."""
+    """A batch that the broker rejected with an error and did not append."""
 
     place: LogPlace
     client_id: str

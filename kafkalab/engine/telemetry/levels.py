@@ -31,7 +31,7 @@ from kafkalab.engine.telemetry.streams import StreamsFacts
 
 LEVEL_INTERVAL_MS: Final = 50.0
 SEGMENTS_INTERVAL_MS: Final = 500.0
-"""The reporting interval for segments. It is longer than the default, because usually only the segment size changes."""
+"""The reporting interval for segment telemetry. It is longer than the default, because usually nothing changes except the segment size."""
 LOGS_INTERVAL_MS: Final = 200.0
 """How often a broker reports its progress in loading or closing logs. This interval is longer than the default, because the progress is
 shown only as text.
@@ -47,7 +47,9 @@ READS_REPORTED_MAX: Final = 64
 WRITES_REPORTED_MAX: Final = 16
 """The maximum number of topics reported per producer connection. Once the limit is reached, additional topics are ignored."""
 OWN_CLIENT_PREFIXES: Final = ("kafkalab-host", "kafkalab-window")
-"""The client id prefixes that the cluster host and the app use. They distinguish KafkaLab's own clients from the user's clients."""
+"""The client id prefixes that distinguish KafkaLab's own clients from the user's clients. Both :class:`ClusterHost` and the desktop app use
+them.
+"""
 
 
 def until_sample_ms(now_ms: float, interval_ms: float = LEVEL_INTERVAL_MS) -> SampleDelay:
@@ -59,8 +61,8 @@ def until_sample_ms(now_ms: float, interval_ms: float = LEVEL_INTERVAL_MS) -> Sa
     return SampleDelay(interval_ms - now_ms % interval_ms)
 
 
-# The gauge key for a node. The ``kind`` field is needed because named tuples compare by value, so keys of different classes could otherwise
-# be equal.
+# The telemetry key for a node's state. The ``kind`` field is needed because named tuples compare by value, so keys of different classes
+# could otherwise be equal.
 class NodeKey(NamedTuple):
     node_id: int
     kind: str = "node"
@@ -76,7 +78,8 @@ class QuorumKey(NamedTuple):
 
     @staticmethod
     def spec() -> KeySpec[QuorumLevel]:
-        # Counter updates do not wake up readers. A change in a node's Raft role still wakes them up, because it also emits an event.
+        # Mark this value as a counter, so that updates do not wake up telemetry readers. Readers still notice a Raft role change promptly,
+        # because it also emits an event.
         return KeySpec(QuorumLevel, Lifetime.NODE, is_counter=True)
 
 
@@ -143,7 +146,7 @@ class ConnectionKey(NamedTuple):
 
 
 class ClosedConnectionKey(NamedTuple):
-    """The gauge key for a recently closed connection. Each node reuses a fixed number of slots for these keys."""
+    """The telemetry key for a recently closed connection. Each node has a fixed number of these keys and reuses them."""
 
     node_id: int
     slot: int
@@ -308,7 +311,7 @@ class NodeLevel(ByFields):
     connections: int
     produced_bytes: int  # the number of record bytes that this node received from producers and appended as partition leader
     fetched_bytes: int  # record bytes sent to consumers
-    bad_input: tuple[tuple[str, int], ...]  # (reason, count) pairs, sorted by reason
+    bad_input: tuple[tuple[str, int], ...]  # counts of invalid input, as (reason, count) pairs sorted by reason
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -619,14 +622,14 @@ class LinkState(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LinksLevel(ByFields):
-    """All links that have an injected fault. The cluster host publishes this gauge only while a link fault is active."""
+    """All network links that have an injected fault. This value is published only while there is at least one such link."""
 
     links: tuple[LinkState, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClockLevel(ByFields):
-    """The skew that has been injected into a node's wall clock. The cluster host reports this gauge only while the clock is skewed."""
+    """The skew that has been injected into a node's wall clock. :class:`ClusterHost` reports this value only while the clock is skewed."""
 
     offset_seconds: float
 
@@ -680,7 +683,7 @@ KEY_SPECS: Final[Mapping[type[LevelKey], KeySpec[Level]]] = {key_class: key_clas
 
 
 def key_classes(*lifetimes: Lifetime) -> frozenset[type[LevelKey]]:
-    """Return the gauge key classes that declare one of the given lifetimes."""
+    """Return the :class:`LevelKey` classes whose :class:`Lifetime` is one of ``lifetimes``."""
     return frozenset(key_class for key_class, spec in KEY_SPECS.items() if spec.lifetime in lifetimes)
 
 

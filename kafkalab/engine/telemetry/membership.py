@@ -29,7 +29,7 @@ class NodeSighted(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ContactMade(Event):
-    """The monitored external cluster responded to a poll."""
+    """The external cluster responded to a monitoring request."""
 
     cluster_id: str
     gaps: tuple[tuple[str, str], ...]  # an (API, reason) pair for each kind of data that the cluster does not provide
@@ -37,6 +37,6 @@ class ContactMade(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ContactLost(Event):
-    """None of the external cluster's brokers is responding. The gauges keep their last values."""
+    """None of the external cluster's brokers is responding. The last reported telemetry is kept."""
 
     cause: str

@@ -28,7 +28,7 @@ class DriverState(StrEnum):
 
 
 class MigrationStep(StrEnum):
-    """The steps that the cluster host performs on nodes during a migration. The rollback steps are listed last."""
+    """The actions that KafkaLab performs on nodes during a migration. The rollback actions are listed last."""
 
     ADD_CONTROLLERS = "add_controllers"
     REGISTER_BROKER = "register_broker"
@@ -69,7 +69,7 @@ class MigrationDriverKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class MigrationLevel(ByFields):
-    """The migration status. The host reports it for clusters that were started in ZooKeeper mode."""
+    """The migration status. It is reported by :class:`ClusterHost` for clusters that were started in ZooKeeper mode."""
 
     modes: ClusterModes
     """Each node's metadata mode, as saved in the data directory. A new mode is saved before the node is restarted in that mode."""
@@ -78,7 +78,7 @@ class MigrationLevel(ByFields):
     step: MigrationStep | None = None
     """The most recent step started by the migration or rollback command."""
     node_ids: tuple[int, ...] = ()
-    """The nodes affected by the step."""
+    """The nodes affected by the latest migration step."""
     obstacle: str = ""
     """A sentence fragment that describes what the migration or rollback is waiting for, or why it failed."""
 
@@ -89,12 +89,12 @@ class MigrationDriverLevel(ByFields):
 
     state: DriverState
     epoch: int
-    """The quorum epoch. Readers use it to detect stale values, because a former leader cannot remove its gauge while it is paused or
-    isolated.
+    """The quorum epoch. Readers use it to detect stale telemetry from a former leader, which cannot remove its telemetry while it is paused
+    or isolated.
     """
     is_copied: bool
     awaited: tuple[int, ...]
-    """The controllers or brokers that the driver is waiting for."""
+    """The controllers or brokers that the migration driver is waiting for."""
     kraft_offset: int
     """The metadata log offset of the most recent change."""
     zookeeper_offset: int
@@ -105,7 +105,7 @@ class MigrationDriverLevel(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class MigrationStepBegan(Event):
-    """The cluster host started one step of a migration or rollback. Such a step adds, restarts or removes nodes."""
+    """KafkaLab started one step of a migration or rollback. Each step adds, restarts or removes nodes."""
 
     step: MigrationStep
     node_ids: tuple[int, ...]

@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 EPOCHS_REPORTED_MAX: Final = 64
 """The maximum number of leader epochs reported. If there are more, only the newest epochs are reported."""
 TRANSACTIONS_REPORTED_MAX: Final = 64
-"""The maximum number of transactions reported per replica. The limit applies separately to open and aborted transactions.
+"""The maximum number of open transactions, and of aborted transactions, that are reported per replica.
 
 The oldest open transactions and the newest aborted transactions are kept.
 """
@@ -32,7 +32,7 @@ class OutlineKey(NamedTuple):
 
 
 class EpochStart(NamedTuple):
-    """A leader epoch that has records in the log."""
+    """The start offset of a leader epoch that has records in the log."""
 
     epoch: int
     start_offset: int
@@ -107,7 +107,7 @@ class OutlineLevel(NamedTuple):
     truncation: Truncation | None = None  # the most recent truncation since the broker started
     cleaner: CleanerFacts | None = None  # None if compaction is not enabled for the log
     delete_horizon_ms: int = -1  # when compaction can remove the oldest remaining tombstone or marker; -1 if there is none
-    rolls_after_ms: int = -1  # the active segment rolls when a record is newer than this timestamp; -1 if the segment is empty
+    rolls_after_ms: int = -1  # the active segment is rolled when a record with a later timestamp is appended; -1 if the segment is empty
     # The interval between compaction checks, or between retention checks if the log is not compacted. -1 if the interval was not reported.
     check_interval_ms: int = -1
 

@@ -1,5 +1,5 @@
-"""Events that exist only in telemetry recordings. They bypass the telemetry hub, so they are not logged and do not reach the diagnostic
-checks.
+"""Events that are written directly to a recording. They bypass the :class:`TelemetryHub`, so they are neither logged nor analyzed by the
+diagnostics.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ class CommandGiven(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class FailureNoted(Event):
-    """A test, a scenario or a simulated run has failed."""
+    """A test, a scenario or a simulation has failed."""
 
     title: str
     detail: str

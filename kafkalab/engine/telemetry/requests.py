@@ -20,7 +20,7 @@ Number = int | str | tuple[int, ...]
 
 
 class GivenError(NamedTuple):
-    """An error that was returned to a client. Includes the relevant broker state as of the error's most recent occurrence."""
+    """An error that was returned to a client, with the relevant broker state from the last time the error occurred."""
 
     error: str  # the Kafka error name, such as NOT_ENOUGH_REPLICAS
     api: str

@@ -101,18 +101,18 @@ class RuleState(ByFields):
 
     @property
     def is_spent(self) -> bool:
-        """Whether the rule has fired the maximum number of times."""
+        """Whether the fault injection rule has been triggered the maximum number of times."""
         return self.rule.times is not None and self.hits >= self.rule.times
 
     @property
     def is_live(self) -> bool:
-        """Whether the rule can currently fire."""
+        """Whether the fault rule can currently be triggered."""
         return self.is_on and not self.is_spent
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RulesLevel(ByFields):
-    """All fault injection rules, in evaluation order. The cluster host publishes this gauge only if there is at least one rule."""
+    """All fault injection rules, in evaluation order. The cluster host publishes this list only if it is not empty."""
 
     rules: tuple[RuleState, ...]
 
@@ -146,7 +146,7 @@ class HeldField(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class HeldRequest(ByFields, FromApplication):
-    """A request that a fault rule has paused until the user releases it. The node publishes each held request as a gauge."""
+    """A request that a fault rule has paused until the user releases it. The node reports each held request in its telemetry."""
 
     id: int
     rule_id: int
@@ -196,9 +196,7 @@ class RuleHit(Event, FromApplication):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class HeldEnded(Event, FromApplication):
-    """A fault rule has stopped holding a request. Either the request was released, it was rejected with an error, or its client
-    disconnected.
-    """
+    """A request that a fault rule was holding has been released, rejected with an error, or dropped because the client disconnected."""
 
     rule_id: int
     api: str

@@ -19,7 +19,7 @@ class SchemaRegistryKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class SchemaRegistryLevel(ByFields):
-    """The state of the schema registry. This gauge is absent while the registry is disabled."""
+    """The state of the schema registry. It is not reported while the registry is disabled."""
 
     url: str = ""
     """The base URL for clients on this machine, or an empty string if the registry failed to start."""

@@ -25,7 +25,7 @@ SetbackCause = Literal["released", "rejected", "expired", "closed"]
 
 
 class InFlightKey(NamedTuple):
-    """The gauge key for a share-partition's in-flight state.
+    """The telemetry key for a share-partition's in-flight state.
 
     Two brokers can report the same partition if a former leader is isolated. In that case, readers use the state with the highest leader
     epoch.
@@ -96,8 +96,8 @@ class InFlightLevel(ByFields):
     setbacks: tuple[Setback, ...] = ()  # the latest failed deliveries, newest last
     dead_letter_topic: str = ""
     dead_letter_error: str = ""  # why the last write to the dead-letter topic failed
-    given_up: tuple[Setback, ...] = ()  # the latest failed deliveries that will not be retried
-    outcomes_from: int = -1  # ``given_up`` lists every abandoned delivery from this offset onwards; -1 if not reported
+    given_up: tuple[Setback, ...] = ()  # the most recent records that could not be delivered and will not be retried
+    outcomes_from: int = -1  # ``given_up`` is complete from this offset onwards; -1 if not reported
     has_complete_counts: bool = False  # True if the group had no earlier state for this partition, so the counts cover all deliveries
 
     def count(self, *states: DeliveryStateName) -> int:

@@ -13,7 +13,7 @@ V = TypeVar("V")
 
 
 class LevelView:
-    """A typed, read-only view of a mapping of gauges. The mapping is not copied."""
+    """A typed, read-only view of the latest telemetry values. The underlying mapping is not copied."""
 
     __slots__ = ("_levels",)
 
@@ -21,11 +21,11 @@ class LevelView:
         self._levels: Mapping[Any, Any] = levels
 
     def get(self, key: TypedKey[V]) -> V | None:
-        """Return the value of a gauge, or None if the gauge is not being reported."""
+        """Return the latest value for a telemetry key, or None if no value is being reported."""
         return self._levels.get(key)
 
     def of(self, key_class: KeyClass[K, V]) -> dict[K, V]:
-        """Return all gauges whose keys are of the given class. This requires a full scan."""
+        """Return all telemetry values whose key has the given type. This requires a full scan."""
         return {key: level for key, level in self._levels.items() if key.__class__ is key_class}
 
     def leader_replica(self, topic: str, partition: int) -> ReplicaLevel | None:
@@ -38,7 +38,7 @@ class LevelView:
 
 
 class LevelChanges:
-    """The gauge changes returned by a single ``drain`` call, grouped by key class."""
+    """The telemetry updates returned by one ``drain`` call, grouped by the type of their key."""
 
     __slots__ = ("_by_class",)
 
@@ -48,9 +48,11 @@ class LevelChanges:
             self._by_class.setdefault(type(key), []).append((key, level))
 
     def of(self, key_class: KeyClass[K, V]) -> Sequence[tuple[K, V | None]]:
-        """Return the changed (key, value) pairs for a key class. A value of None means that the gauge was removed."""
+        """Return the changed gauges whose keys have the given type, as (key, value) pairs. A value of None means that the gauge was
+        removed.
+        """
         return self._by_class.get(key_class, ())
 
     def touches(self, *key_classes: type[LevelKey]) -> bool:
-        """Whether any gauge with one of the given key classes has changed."""
+        """Whether any changed gauge has a key of one of the given types."""
         return not self._by_class.keys().isdisjoint(key_classes)

@@ -1,4 +1,4 @@
-"""Events and gauges for a ZooKeeper ensemble and for brokers in ZooKeeper mode.
+"""Events and state reports from a ZooKeeper ensemble and from brokers in ZooKeeper mode.
 
 An ensemble's ``epoch`` is the upper 32 bits of its zxids. ``controller_epoch`` is the value stored in ``/controller_epoch``.
 """
@@ -66,7 +66,7 @@ class ZkClientsKey(NamedTuple):
 
 
 class ZkClientsLevel(NamedTuple):
-    """The client connections and watches on one server. This state is not replicated, so each server reports its own changes."""
+    """The client connections and watches on one ZooKeeper server. This state is not replicated, so each server reports its own."""
 
     connected: tuple[tuple[int, str], ...]  # (session id, the client's host:port)
     watches: tuple[WatchFacts, ...]
@@ -91,7 +91,7 @@ class ZkSessionsKey(NamedTuple):
 class ZkSessionsLevel(NamedTuple):
     """The open ZooKeeper sessions.
 
-    The leader updates this gauge when a session is opened, closed or renewed, and removes the gauge when it steps down.
+    The ZooKeeper leader updates this gauge when a session is opened, closed or renewed. The gauge is removed when the leader steps down.
     """
 
     sessions: tuple[SessionFacts, ...]

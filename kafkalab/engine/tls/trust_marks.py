@@ -14,7 +14,7 @@ from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 
 from kafkalab.engine.tls.der import content, elements
 
-# Object identifiers, as DER content bytes.
+# DER-encoded object identifiers, without the tag and length bytes.
 _DATA: Final = bytes.fromhex("2a864886f70d010701")
 _CERTIFICATE_BAG: Final = bytes.fromhex("2a864886f70d010c0a0103")
 _TRUSTED_KEY_USAGE: Final = bytes.fromhex("6086480186f966adca7b0101")

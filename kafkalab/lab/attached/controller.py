@@ -18,14 +18,13 @@ even when idle.
 
 
 def survey_controller(survey: BrokerSurvey) -> None:
-    """Record all ongoing partition reassignments, and the state of each voter that is in contact with the quorum leader.
+    """Record all ongoing partition reassignments. Also record the state of each voter that is in contact with the quorum leader.
 
     In ZooKeeper mode, record which broker is the controller. The Kafka protocol does not expose that broker's session or controller epoch.
     """
     partitions = [partition for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, METADATA_QUORUM, "topics") for partition in topic.partitions]
     for quorum in survey.granted(ApiKey.DESCRIBE_QUORUM, partitions):
-        # The local clock may differ from the quorum leader's clock. Use the leader's time instead, which is the timestamp in its own entry
-        # in the voter list.
+        # The local clock may differ from the quorum leader's clock, so take the current time from the leader's own entry in the voter list.
         now_ms = max((voter.last_fetch_timestamp for voter in quorum.current_voters), default=-1)
         for voter in quorum.current_voters:
             leads = voter.replica_id == quorum.leader_id

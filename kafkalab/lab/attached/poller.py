@@ -182,7 +182,7 @@ class Poller:
         if not self._client.is_cancelled():
             at_ms = time.time() * 1000
             events = [ContactLost(at_ms=at_ms, node_id=-1, cause=cause), *self._sightings.lose_all(at_ms)]
-            # The cluster is unreachable. Keep its last known metrics, but stop showing any controller as active.
+            # The cluster is unreachable. Keep its last known metrics, but report that it has no active controller.
             self._report(
                 events, {key: level for key, level in self._levels.items() if not isinstance(key, _OF_CONTROLLERS)}, at_ms, is_first=False
             )

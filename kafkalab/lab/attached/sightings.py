@@ -27,7 +27,7 @@ class Sightings:
         self._voters: tuple[int, ...] = ()
 
     def update(self, metadata: ClusterMetadata, failures: Mapping[int, str], quorum: Mapping[LevelKey, Level], at_ms: float) -> list[Event]:
-        """Apply the results of a poll. ``failures`` maps each broker that did not respond to its error."""
+        """Apply the results of polling the cluster. ``failures`` holds the error for each broker that did not respond."""
         voters = next((level.voters for level in LevelView(quorum).of(QuorumKey).values()), ())
         self._voters = voters or self._voters
         brokers = {

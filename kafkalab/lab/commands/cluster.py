@@ -139,7 +139,7 @@ class ClientCommands(WireCommands, AclCommands):
         raise NotImplementedError
 
     def _wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
-        """Wait until the telemetry gauges meet a condition. Return False on timeout."""
+        """Wait until the state reported by the nodes meets a condition. Return False on timeout."""
         raise NotImplementedError
 
     @command("Create topic {name}", title="Create topic", tip="Leave a field empty to use the broker default.", menu=TOPIC)
@@ -178,7 +178,8 @@ class ClientCommands(WireCommands, AclCommands):
         """Change topic configs and wait until the brokers have applied them. A value of None removes the config."""
         self._alter(translatable("Changing topic {topic!r}").format(topic=name), name, config, timeout)
 
-    # Broker configs can refer to files such as key stores, so the control API accepts this command only when bound to a loopback address.
+    # Broker configs can refer to files such as key stores. The control API therefore accepts this command only if it is listening on a
+    # loopback address.
     @command(
         "Change configs for all brokers", tip="Takes effect immediately. Per-broker and per-topic configs take precedence.", local_only=True
     )

@@ -143,7 +143,9 @@ class JavaCommands:
 
     @property
     def java_programs(self) -> dict[str, JavaProgram]:
-        """Return the Connect workers and word count instances, keyed by name. Processes that have exited are included."""
+        """Return the Connect workers and the instances of the word count application, keyed by name. Processes that have exited are
+        included.
+        """
         return {} if self._java is None else self._java.programs
 
     @query()

@@ -95,7 +95,8 @@ class RuleCommands:
     ) -> AddedRule:
         """Add a rule that injects a fault into requests that match all of the given conditions. If several rules apply, the first one wins.
 
-        :param api: an API name, such as ``Produce``. If None, the rule applies to every API that supports the rule's effect and conditions.
+        :param api: an API name, such as ``Produce``. If None, the rule applies to every API that is compatible with the given fault and
+            conditions.
         :param app: an application name, such as ``billing.py``.
         :param client: a client id.
         :param from_nodes: match requests from nodes instead of clients.
@@ -125,7 +126,7 @@ class RuleCommands:
     def break_client(
         self, fault: ClassicName, client: str | None = None, *, app: str | None = None, times: int | None = 1, after: int = 0
     ) -> AddedRule:
-        """Add a rule that injects a preset fault, for one application, one client id or all clients.
+        """Add a rule that injects a preset fault. The rule can target one application, one client id or all clients.
 
         :param fault: ``lost-response``, ``failed-commit``, ``expired-session``, ``fenced-producer``, ``moved-leader`` or
             ``moved-coordinator``.
@@ -140,7 +141,7 @@ class RuleCommands:
         menu=FAULTS,
     )
     def switch_rule(self, rule_id: int, *, on: bool = False) -> None:
-        """Enable or disable a rule."""
+        """Enable or disable a fault injection rule."""
         self._rules.switch(rule_id, is_on=on)
 
     @command("Remove rule {rule_id}", title="Remove a rule", tip="Releases any requests that the rule is holding or delaying.", menu=FAULTS)
@@ -175,24 +176,26 @@ class RuleCommands:
         menu=FAULTS,
     )
     def fail_held(self, request_id: int, error: str) -> None:
-        """Fail a request that a rule is holding. The error is returned for the partitions that matched the rule."""
+        """Fail a request that a fault rule is holding. The error is returned for the partitions that matched the rule."""
         held = self._held_or_raise(request_id)
         with refusing():
             self._release_held(held, Release(held.id, {}, checked_error(api_named(held.api), error)))
 
     @query()
     def rules(self) -> list[RuleState]:
-        """Return all rules in evaluation order, along with how often each rule has matched and how often it was triggered."""
+        """Return all fault injection rules in evaluation order, with the number of times that each rule has matched and has been
+        triggered.
+        """
         return list(self._rules.states)
 
     @query()
     def held(self) -> list[HeldRequest]:
-        """Return the requests that are currently held by rules, oldest first."""
+        """Return the requests that fault injection rules are currently holding back, oldest first."""
         return self._rules.held
 
     @query()
     def wait_until_held(self, timeout: float = WAIT_TIMEOUT_S) -> HeldRequest:
-        """Wait until at least one request is held, and return the oldest held request.
+        """Wait until a fault injection rule is holding at least one request, and return the oldest such request.
 
         :raises HostError: on timeout.
         """

@@ -106,7 +106,9 @@ def _reachable(told: Sequence[Named], bound_host: str, advertised_host: str | No
 
 
 def _plaintext_map(config: Mapping[str, str], told: Sequence[Named]) -> dict[str, str]:
-    """Map custom listener names such as PLAINTEXT_HOST to PLAINTEXT, unless the config suggests that a listener should be secured."""
+    """Use the PLAINTEXT security protocol for custom listener names such as PLAINTEXT_HOST, unless the config suggests that a listener
+    should be secured.
+    """
     names = [listener.name for listener in told]
     may_be_secured = re.search("ssl|tls|sasl|secur", " ".join([*names, *config]).lower())
     if PROTOCOLS in config or may_be_secured or set(names) <= protocol_map(config).keys():

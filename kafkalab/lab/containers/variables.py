@@ -59,7 +59,7 @@ _SECRETS: Final = "/etc/kafka/secrets"
 """The directory in which the Apache and Confluent images look for secrets."""
 
 Source = tuple[Path | str, Sequence[Property]]
-"""A list of variables, paired with their origin (such as a file) for use in messages."""
+"""A list of environment variables and where they came from, such as a file. The origin is shown in messages to the user."""
 
 
 class Container(NamedTuple):

@@ -70,7 +70,7 @@ def _line_of(entry: re.Match[str]) -> str:
 
 
 def _unquoted(quoted: str) -> str:
-    """Strip the quotes from a YAML scalar. Any escape sequences in the result are valid both in double-quoted YAML and in ``.env``
+    """Strip the quotes from a YAML scalar. The result contains only escape sequences that are valid in both double-quoted YAML and ``.env``
     values.
     """
     if quoted.startswith("'"):

@@ -71,7 +71,7 @@ def find_kafka_node(data_dir: Path) -> ClusterPlan | None:
 
 
 def log_kafka_node(data_dir: Path, found: ClusterPlan | None) -> None:
-    """Log whether the Apache Kafka node in the directory will be started."""
+    """If the directory contains data from an Apache Kafka node, log whether that node will be started."""
     if found is not None:
         _log.info("starting %s as node %d of Apache Kafka cluster %s", data_dir, found.nodes[0].node_id, found.cluster_id)
     elif (data_dir / META_PROPERTIES_FILE).exists():

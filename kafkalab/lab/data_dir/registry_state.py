@@ -52,7 +52,7 @@ def write_registry_state(folder: Path, state: RegistryState) -> None:
 
 
 def copy_registry_state(source: Path, target: Path) -> None:
-    """Copy the schema registry's state file to a clone of the cluster."""
+    """Copy the schema registry's state file when a cluster is cloned."""
     write_registry_state(target, read_registry_state(source) or RegistryState())
 
 

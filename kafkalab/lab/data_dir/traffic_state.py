@@ -25,7 +25,7 @@ FILE_VERSION: Final = 1
 class TrafficState:
     """The contents of the demo traffic state file."""
 
-    enabled: bool | None = None  # None until the user has started or stopped the traffic
+    enabled: bool | None = None  # None until the user has started or stopped the demo traffic
     topic_id: str = ""
     group_id: str = ""
     analytics_group_id: str = ""  # absent in files written by earlier releases
@@ -52,7 +52,7 @@ def copy_traffic_state(source: Path, target: Path) -> None:
 
 
 def delete_traffic_state(folder: Path) -> None:
-    """Delete the demo traffic state file, but only if KafkaLab wrote it."""
+    """Delete the file that stores the demo workload's state, but only if KafkaLab wrote it."""
     if read_traffic_state(folder) is not None:
         (folder / FILE_NAME).unlink()
 

@@ -114,7 +114,7 @@ def class_path(kind: JavaKind, kafka_home: str | None = None) -> list[Path]:
 def remember_kafka_folder(kind: JavaKind, folder: Path) -> None:
     """Save this Kafka installation as the default source of jars. It remains the default as long as it contains the jars.
 
-    :raises HostError: if the installation does not include the application.
+    :raises HostError: if the installation does not include the required jars.
     :raises OSError: if the setting cannot be saved.
     """
     _jars_in(folder, kind)

@@ -90,7 +90,7 @@ def check_connector_name(name: str) -> None:
 
 
 class WorkerRest:
-    """A REST client for the Connect workers that the host has started. All methods block, and raise :class:`WorkerError` on failure."""
+    """A REST client for the Connect workers that KafkaLab has started. All methods block, and raise :class:`WorkerError` on failure."""
 
     def __init__(self, url: str, timeout_s: float = TIMEOUT_S, login: Login | None = None) -> None:
         self.url = url

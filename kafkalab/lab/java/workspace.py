@@ -1,4 +1,4 @@
-"""A temporary directory and the JVM that uses it. Both are cleaned up even if this process is killed."""
+"""Manages a temporary directory and the JVM that uses it. Both are cleaned up even if this process is killed."""
 
 from __future__ import annotations
 

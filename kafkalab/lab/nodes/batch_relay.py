@@ -1,4 +1,4 @@
-"""Sends captured requests and ledger reports from a node process to the cluster host. The node never blocks on the pipe."""
+"""Sends captured requests and ledger reports from a node's process to the parent process. The node never blocks on the pipe."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.ring import CapturedBatch, RowChunk, size_of
 
 WAITING_BYTES_MAX: Final = 32_000_000
-"""The maximum size of the captured requests that are queued for the cluster host. Above this limit, the oldest requests are dropped.
+"""The maximum total size of captured requests waiting to be sent to the host process. Above this limit, the oldest requests are dropped.
 
 The queue grows whenever the host process stops reading, for example while that process is paused at a breakpoint.
 """
@@ -21,7 +21,7 @@ WAITING_REPORTS_MAX: Final = 1_200
 
 
 class BatchRelay:
-    """Merges queued batches of captured requests, and sends them to the cluster host from a background thread."""
+    """Merges queued batches of captured requests, and sends them to the :class:`ClusterHost` from a background thread."""
 
     def __init__(self, node_id: int, send: Callable[[str, object], None]) -> None:
         self._node_id = node_id

@@ -48,8 +48,8 @@ class ClockControl:
         offset_ms = self._offsets_ms.get(node_id)
         if not offset_ms:
             return event
-        # An event that was created before the clock jump needs no adjustment. To detect this case, compare the original and adjusted
-        # timestamps, and use whichever is closer to the current time.
+        # An event that was created before the clock jumped needs no adjustment. To handle this, use the original or the adjusted timestamp,
+        # whichever is closer to the current time.
         now_ms = time.time() * 1000
         at_ms = min(event.at_ms, event.at_ms - offset_ms, key=lambda candidate_ms: abs(candidate_ms - now_ms))
         return event if at_ms == event.at_ms else replace(event, at_ms=at_ms)

@@ -20,7 +20,7 @@ from kafkalab.lab.errors import HostError, InvalidArgument
 
 
 class LinkControl:
-    """Stores link faults, passes them to the affected nodes and reports them to telemetry.
+    """Stores the injected network faults, passes them to the affected nodes and reports them as telemetry.
 
     :param node_ids: returns the ids of all nodes.
     :param apply: called with a node's id when that node's faults change. It blocks until the node has applied the faults.
@@ -45,11 +45,11 @@ class LinkControl:
         self._commands = threading.Lock()
 
     def of(self, node_id: int) -> tuple[LinkFault, ...]:
-        """Return the faults on all links to or from a node."""
+        """Return the faults on all network links to or from a node."""
         return tuple(fault for fault in list(self._faults.values()) if fault.touches(node_id))
 
     def is_cut_from_clients(self, node_id: int) -> bool:
-        """Whether the link between clients and a node is cut in either direction."""
+        """Whether network traffic between clients and a node is blocked in either direction."""
         faults = (self._faults.get(direction) for direction in ((CLIENTS, node_id), (node_id, CLIENTS)))
         return any(fault is not None and fault.is_cut for fault in faults)
 
@@ -60,11 +60,11 @@ class LinkControl:
         self._change(apart if b is None else self._pairs(a, b), both_ways=True, is_cut=True)
 
     def cut(self, a: Party, b: Party) -> None:
-        """Cut a link in one direction."""
+        """Block a network link in one direction."""
         self._change(self._pairs(a, b), both_ways=False, is_cut=True)
 
     def delay(self, a: Party, b: Party, ms: float, jitter: float, *, one_way: bool) -> None:
-        """Add latency to a link."""
+        """Add latency to a network link."""
         if not (ms >= 0 and 0 <= jitter < math.inf):
             raise InvalidArgument(translatable("A delay must be 0 ms or more, not {ms:g} ± {jitter:g} ms.").format(ms=ms, jitter=jitter))
         self._change(self._pairs(a, b), both_ways=not one_way, delay_ms=float(ms), jitter_ms=float(jitter))
@@ -78,7 +78,7 @@ class LinkControl:
         self._change(self._pairs(a, b), both_ways=not one_way, loss=float(probability))
 
     def slow(self, a: Party, b: Party, bytes_per_second: float, *, one_way: bool) -> None:
-        """Limit the bandwidth of a link."""
+        """Limit the bandwidth of a network link."""
         if not bytes_per_second >= 0:
             raise InvalidArgument(
                 translatable("Invalid rate {rate:g}. Use at least 1 byte per second, or 0 for no limit.").format(rate=bytes_per_second)
@@ -166,7 +166,7 @@ class LinkControl:
 
 
 def _connects(direction: tuple[int, int], parties: Sequence[Collection[int]]) -> bool:
-    """Whether a link connects the endpoints in ``parties``.
+    """Whether a network link connects the endpoints in ``parties``.
 
     If ``parties`` has only one distinct endpoint, any link to or from that endpoint matches.
     """
@@ -176,7 +176,7 @@ def _connects(direction: tuple[int, int], parties: Sequence[Collection[int]]) ->
 
 
 def links_level(faults: Iterable[LinkFault]) -> LinksLevel | None:
-    """Build the telemetry gauge that describes the given network faults, or return None if there are no faults."""
+    """Build the telemetry value that describes the given network faults, or return None if there are no faults."""
     links = tuple(
         LinkState(fault.source, fault.target, fault.is_cut, fault.delay_ms, fault.jitter_ms, fault.loss, fault.bytes_per_second)
         for fault in faults

@@ -35,8 +35,8 @@ that is in progress.
 
 
 class _RemoteRuleSelector:
-    """Asks the cluster host which fault rule should fire for a request. A node cannot decide this locally, because only the host knows how
-    often each rule has matched across all nodes.
+    """Asks the parent process which fault injection rule to apply to a request. A node cannot decide this itself, because only the parent
+    knows how often each rule has matched across all nodes.
     """
 
     def __init__(self, link: ParentLink) -> None:

@@ -46,14 +46,14 @@ START_TIMEOUT_S: Final = 60.0
 QUICK_STOP_TIMEOUT_S: Final = 5.0
 """The shutdown timeout when no quorum is available. It is short because leadership cannot be transferred without a quorum."""
 _CAN_LISTEN_ON_RESERVED_PORT: Final = sys.platform == "linux"
-"""Whether a node can listen on a port that is still reserved. The cluster host reserves a port by keeping a socket bound to it.
+"""Whether a node can listen on a port that is still reserved. KafkaLab reserves a port by keeping a socket bound to it.
 
-Only Linux allows this. On other systems, the host must release the port first, so another process could take it before the node does.
+Only Linux allows this. On other systems, the port must be released first, so another process could take it before the node does.
 """
 
 
 class RunState(StrEnum):
-    """The state of a node, as tracked by the cluster host."""
+    """The state of a node, as tracked by the node supervisor."""
 
     NEW = translatable("new")
     STARTING = translatable("starting")
@@ -70,7 +70,9 @@ _CAUSES: Final = {RunState.KILLED: ClosingCause.KILLED, RunState.STOPPED: Closin
 
 
 class _NodeSink:
-    """Forwards a node's telemetry to the hub from the time the node starts until it exits. Telemetry that arrives later is dropped."""
+    """Forwards a node's telemetry to the :class:`TelemetryHub` while the node is running. Telemetry that arrives after the node exits is
+    dropped.
+    """
 
     keeps_levels = keeps_ledger = True
 
@@ -97,7 +99,8 @@ class _NodeSink:
             self._hub.capture(batch)
 
     def tally(self, report: NodeReport) -> None:
-        # Forward ledger reports even after the node has exited, because the writes that it acknowledged still have to be counted.
+        # Forward a node's reports to the ledger even after the node has exited. The writes that the node acknowledged still have to be
+        # counted.
         self._hub.tally(report)
 
     def close(self) -> None:
@@ -105,7 +108,7 @@ class _NodeSink:
 
 
 class SupervisedNode:
-    """The state that the cluster host tracks for one node. Guarded by :attr:`NodeSupervisor.changed`."""
+    """The supervisor's state for one node. Guarded by :attr:`NodeSupervisor.changed`."""
 
     def __init__(self, node_plan: NodePlan, spec: NodeSpec) -> None:
         self.plan = node_plan
@@ -125,8 +128,8 @@ class SupervisedNode:
 class NodeSupervisor:
     """Supervises all nodes of a cluster. Thread-safe.
 
-    :param closing: an event that is set when the cluster host is shutting down. Once it is set, no more nodes are started and no more ports
-        are reserved.
+    :param closing: an event that is set when the cluster is shutting down. Once it is set, no more nodes are started and no more ports are
+        reserved.
     """
 
     def __init__(
@@ -151,7 +154,7 @@ class NodeSupervisor:
 
     @property
     def is_closing(self) -> bool:
-        """Whether the host is being closed."""
+        """Whether the cluster is shutting down."""
         return self._closing.is_set()
 
     def node(self, node_id: int) -> SupervisedNode:
@@ -187,12 +190,12 @@ class NodeSupervisor:
             return self.node(node_id).state in DOWN
 
     def live_runner(self, node: SupervisedNode) -> Runner | None:
-        """Return a node's runner, or None if the node is down."""
+        """Return a node's :class:`Runner`, or None if the node is down."""
         with self.changed:
             return None if node.state in DOWN else node.runner
 
     def live_runners(self) -> list[Runner]:
-        """The runners of all nodes that are not down."""
+        """The :class:`Runner` for each node that is not down."""
         with self.changed:
             return [runner for node in self.nodes.values() if (runner := self.live_runner(node)) is not None]
 
@@ -202,7 +205,7 @@ class NodeSupervisor:
             return self.changed.wait_for(lambda: all(node.state in DOWN for node in self.nodes.values()), timeout)
 
     def facts(self) -> list[NodeFacts]:
-        """Return a snapshot of each node's state, as tracked by the cluster host."""
+        """Return a snapshot of each node's state, as tracked by this supervisor."""
         with self.changed:
             return [
                 NodeFacts(
@@ -301,7 +304,7 @@ class NodeSupervisor:
     # --- stops and kills -------------------------------------------------------------------------------
 
     def end(self, node_id: int, end: Callable[[Runner], None], cause: str) -> None:
-        """Terminate a node by calling ``end`` with the node's runner.
+        """Terminate a node by passing its :class:`Runner` to the ``end`` callback.
 
         :raises HostError: if the node does not exist or is already down.
         """
@@ -332,7 +335,7 @@ class NodeSupervisor:
         self._stop(node, timeout)
 
     def _exited(self, node: SupervisedNode, runner: Runner, reason: str | None) -> None:
-        """Handle an unexpected node exit. Exits that the host requested are ignored, because the node's state has already been updated."""
+        """Handle an unexpected node exit. If the node was stopped on purpose, do nothing, because its state has already been updated."""
         node_id = node.plan.node_id
         sent = runner.exit_signal if isinstance(runner, ProcessRunner) else None
         event: Event
@@ -399,7 +402,7 @@ class NodeSupervisor:
             yield active, QUICK_STOP_TIMEOUT_S, False
             yield others, QUICK_STOP_TIMEOUT_S, False
         elif any(BROKER in node.plan.roles for node in (*active, *others)):
-            # Stop the active controller last, because the other combined nodes need it for their controlled shutdown.
+            # Stop the active controller last, because the other combined broker/controller nodes need it for their controlled shutdown.
             yield others, orderly_s, True
             yield active, orderly_s if not others else QUICK_STOP_TIMEOUT_S, True
         else:

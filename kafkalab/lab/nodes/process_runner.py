@@ -107,7 +107,7 @@ class ProcessRunner:
     def kill(self) -> None:
         """Send SIGKILL and wait for the process to exit.
 
-        The node is paused first, so that all of its telemetry reaches the cluster host before the process dies.
+        The node is paused first, so that all of its telemetry can be collected before the process dies.
         """
         self._is_exit_requested = True
         if self._child is not None and not self._gone.is_set():
@@ -131,7 +131,7 @@ class ProcessRunner:
         self._call_and_wait("set_disk_faults", faults)
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
-        """Replace the node's link faults. If the process is paused, return without waiting."""
+        """Replace the network faults injected on this node. If the process is paused, return without waiting."""
         self._call_and_wait("set_link_faults", faults)
 
     def set_rules(self, states: tuple[RuleState, ...]) -> None:
@@ -151,7 +151,7 @@ class ProcessRunner:
         self._call_and_wait("set_capture", settings)
 
     def flush_telemetry(self) -> None:
-        """Make the node report its gauges and captured requests immediately. If the process is paused, return without waiting."""
+        """Make the node send its telemetry and captured requests immediately. If the node's process is paused, return without waiting."""
         if not self._is_paused:
             self._call_and_wait("flush_telemetry")
 

@@ -78,7 +78,7 @@ class RuleControl:
 
     @property
     def states(self) -> tuple[RuleState, ...]:
-        """All rules in evaluation order."""
+        """All fault injection rules, in evaluation order."""
         with self._counted:
             return self._book.states
 
@@ -208,7 +208,7 @@ class AddedRule:
         return self.state.is_on
 
     def switch(self, on: bool) -> None:
-        """Enable or disable the rule.
+        """Enable or disable the fault rule.
 
         This does not change the rule's position in the evaluation order, reset its counts, or release the requests that it is holding.
         """

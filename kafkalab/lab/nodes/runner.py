@@ -1,4 +1,4 @@
-"""The interface that the cluster host uses to control a node. The node may run in a thread or in a separate process."""
+"""The interface that :class:`LocalCluster` uses to control a node. The node may run in a thread or in a separate process."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ class Runner(Protocol):
         """Replace the node's disk faults. Blocks until the change takes effect, unless the node is paused."""
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
-        """Replace the node's link faults. Blocks until the change takes effect, unless the node is paused."""
+        """Replace the network faults injected on this node. Blocks until the change takes effect, unless the node is paused."""
 
     def set_rules(self, states: tuple[RuleState, ...]) -> None:
         """Replace the node's fault injection rules. Blocks until the change takes effect, unless the node is paused."""
@@ -78,7 +78,7 @@ class Runner(Protocol):
         """Configure which requests the node captures. If the node is paused, return without waiting."""
 
     def flush_telemetry(self) -> None:
-        """Make the node report its gauges and captured requests immediately. If the node is paused, return without waiting."""
+        """Make the node report its current state and captured requests immediately. If the node is paused, return without waiting."""
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call ``function`` on the node's thread, with the running node as its argument. The function and its result must be picklable."""

@@ -25,8 +25,7 @@ LOST_MAX_MS: Final = 1_000.0
 """The threshold for CPU starvation. The nodes are considered starved if their total scheduling delay over the last ``RECENT_MS`` reaches
 this value.
 
-The delays are summed because a single vote in a leader election can be delayed several times, and the vote must still arrive within one
-second.
+The delays are summed because a single vote in a leader election can be delayed several times, and has only one second in total to arrive.
 """
 RECOVERY_MS: Final = 10_000.0
 """How long the process must run without CPU starvation before it is considered to have recovered.
@@ -41,7 +40,7 @@ class StarvationDetector:
     def __init__(self, sink: TelemetrySink) -> None:
         self._sink = sink
         self._recent: deque[tuple[float, float]] = deque()
-        """The (end time, duration) of each recent delay, in milliseconds."""
+        """The (end time, duration) of each recent thread scheduling delay, in milliseconds."""
         self._starved_at_ms: float | None = None
         self._longest_ms = 0.0
 

@@ -57,7 +57,7 @@ controller ids.
 """
 LOG_DIRS_MAX: Final = 16
 OWN_LISTENER_PORT_OFFSET: Final = 10_000
-"""The offset from a broker's main port to the port of its extra listener for local clients. It applies only if the resulting port is
+"""The number added to a broker's main port to get the port of its extra listener for local clients. That port is used only if it is
 available.
 """
 
@@ -73,7 +73,7 @@ CONTROLLER: Final = "controller"
 
 @dataclass(frozen=True, slots=True)
 class NodePlan:
-    """One node with its roles and listeners."""
+    """The roles and listeners assigned to a node."""
 
     node_id: int
     roles: frozenset[str]
@@ -217,7 +217,7 @@ class ClusterPlan:
 
     @property
     def peers(self) -> dict[int, Address]:
-        """Maps broker ids to local addresses. Covers the brokers whose inter-broker listener advertises an external address.
+        """Maps broker ids to local addresses. Includes only the brokers whose inter-broker listener advertises an external address.
 
         A broker is omitted if its advertised port differs from its listening port. Different ports indicate that connections are meant to
         go through a proxy.
@@ -272,8 +272,8 @@ def _check_nodes(nodes: Sequence[NodeOptions]) -> None:
 def roles_in_folder(
     data_dir: Path, brokers: int, controllers: int, *, combined: bool, zookeeper: int = 0, nodes: Sequence[NodeOptions] = ()
 ) -> dict[int, frozenset[str]]:
-    """Return the roles of the nodes to start from this data directory, keyed by node id. This accounts for nodes that were added or removed
-    in earlier runs.
+    """Return the roles of the nodes to start from this data directory, keyed by node id. The result reflects any nodes that have been added
+    or removed since the cluster was created.
 
     :raises HostError: if a node count is out of range or ``cluster.json`` is invalid.
     """
@@ -424,7 +424,7 @@ def plan(
         if racks and node_id in places:
             node = replace(node, rack=racks[place % len(racks)] or None)
         nodes.append(node)
-    # Brokers that are not started in this run remain in cluster.json, and keep their ports and directories.
+    # Brokers that are not being started this time remain in cluster.json, and keep their ports and directories.
     cluster_id = known.cluster_id if known is not None else cluster_id or uuid_to_text(random_uuid(rng))
     result = ClusterPlan(cluster_id, tuple(nodes), listeners.inter_broker)
     absent = tuple(node for node_id, node in remembered.items() if node_id not in roles or node_id in gone)
@@ -638,12 +638,12 @@ def without_node(data_dir: Path, cluster: ClusterPlan, node_id: int) -> ClusterP
 
 
 def with_rack(data_dir: Path, cluster: ClusterPlan, node_id: int, rack: str | None) -> ClusterPlan:
-    """Change the rack of a broker in the plan and in ``cluster.json``."""
+    """Change a broker's rack, both in the in-memory cluster layout and in ``cluster.json``."""
     return with_changed_nodes(data_dir, cluster, {node_id}, lambda node: replace(node, rack=rack))
 
 
 def with_changed_nodes(data_dir: Path, cluster: ClusterPlan, ids: Collection[int], change: Callable[[NodePlan], NodePlan]) -> ClusterPlan:
-    """Apply ``change`` to the given nodes, both in the plan and in ``cluster.json``."""
+    """Apply ``change`` to the given nodes, both in the in-memory cluster layout and in ``cluster.json``."""
     return replanned(
         data_dir, cluster, lambda plan: replace(plan, nodes=tuple(change(node) if node.node_id in ids else node for node in plan.nodes))
     )
@@ -737,7 +737,7 @@ def listed(ids: Collection[int]) -> str:
 
 
 def remembered_plan(data_dir: Path) -> ClusterPlan | None:
-    """Load the cluster plan, including all nodes, from ``cluster.json``. Return None if the file does not exist.
+    """Load the cluster layout, including all nodes, from ``cluster.json``. Return None if the file does not exist.
 
     :raises HostError: if the file is invalid.
     """
@@ -832,7 +832,7 @@ def _default_listeners(broker_port: int | None, controller_port: int | None) -> 
 
 
 def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
-    """Save the plan to ``cluster.json``, replacing the existing file."""
+    """Save the cluster layout to ``cluster.json``, replacing the existing file."""
     path = data_dir / FILE_NAME
     nodes: dict[str, dict[str, object]] = {}
     for node in cluster.nodes:

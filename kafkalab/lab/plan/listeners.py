@@ -59,7 +59,7 @@ _HOST: Final = re.compile(r"[\w.%-]*|[0-9a-fA-F:.]*:[0-9a-fA-F:.%\w-]*")
 
 @dataclass(frozen=True, slots=True)
 class ListenerPlans:
-    """A cluster's planned listeners. The port numbers are for broker 1 and the first controller. Port 0 means any free port."""
+    """The listeners that a cluster will open. The port numbers are for broker 1 and the first controller. Port 0 means any free port."""
 
     brokers: tuple[Endpoint, ...]
     """The broker listeners. The first listener's address is shown to users and is used by local clients."""

@@ -48,7 +48,7 @@ OWNED_KEYS: Final = frozenset(
         "process.roles",
     }
 )
-"""The config keys that define a node's identity and directories. The cluster host sets these keys itself."""
+"""The config keys that define a node's identity and directories. KafkaLab sets these keys itself."""
 OWNED_ON_ZOOKEEPER: Final = frozenset({"zookeeper.connect", "zookeeper.metadata.migration.enable"})
 ZOOKEEPER_KEYS: Final = frozenset({*ZOOKEEPER_CONFIGS, *SERVER_KEYS})
 """The config keys that apply only in ZooKeeper mode. A KRaft cluster treats them as unknown."""
@@ -87,7 +87,7 @@ def node_settings(config: Mapping[str, str], brokers: int, *, on_zookeeper: bool
     config = fill_variables(config)
     if not on_zookeeper and config.get(AUTHORIZER, "").strip() == ACL_AUTHORIZER:
         raise ConfigError(AUTHORIZER, ACL_AUTHORIZER, f"{ACL_AUTHORIZER} needs ZooKeeper: set {AUTHORIZER}={STANDARD_AUTHORIZER}")
-    # Listener configs are handled separately: they are planned for the whole cluster, and their values differ per node.
+    # Listener configs are handled separately, because they are computed for the whole cluster at once and differ from node to node.
     elsewhere = LISTENER_KEYS | SERVER_KEYS if on_zookeeper else LISTENER_KEYS
     settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in elsewhere}}
     if not on_zookeeper:
@@ -114,7 +114,7 @@ def read_settings(
 ) -> dict[str, str]:
     """Read the configs specified on the command line, from a ``server.properties`` file and ``KEY=VALUE`` overrides.
 
-    :param owned_keys: keys to ignore in the file because the cluster host sets them. Empty for a standalone node.
+    :param owned_keys: keys to ignore in the file because KafkaLab sets them itself. Empty for a standalone node.
     :param zookeeper_keys: the ZooKeeper mode configs to take from the file. They are not validated here.
     :raises ConfigError: if the file cannot be read or an override cannot be parsed. Also raised if the file has an invalid value that is
     not overridden.

@@ -117,7 +117,8 @@ class ChildProcess:
         """Close the child's stdin and wait for the process to exit. Kill the process if necessary."""
         self._close_input()
         if self._reader is None:
-            # The child never received a call, so it has no work to finish. It may still be importing modules, so do not wait for it.
+            # The child process never received an RPC call, so it has no work to finish. It may still be importing modules, so do not wait
+            # for it.
             self.kill()
             self._process.wait()
             self._close_output()

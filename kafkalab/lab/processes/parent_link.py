@@ -64,9 +64,7 @@ class ParentLink:
         return self._inbox.get()
 
     def end(self, reason: LinkEnd) -> None:
-        """Ask the process to exit. Calls that are already queued are still handled: :meth:`take` returns them before it returns
-        ``reason``.
-        """
+        """Ask the process to exit. :meth:`take` first returns any calls that are already queued, and then returns ``reason``."""
         self._inbox.put(reason)
 
     def execute(self, call: RemoteCall, act: Callable[[], Any]) -> None:
@@ -145,7 +143,7 @@ class ParentLink:
     def _report(self, reader: HubSubscription, interval_s: float) -> None:
         while not self._closing.is_set():
             if reader.wait_changed(STATUS_INTERVAL_S):
-                # All nodes sample their gauges at the same time. Wait briefly, so that all the samples can be sent together.
+                # All nodes sample their metrics at the same time. Wait briefly, so that all the samples can be sent together.
                 self._closing.wait(interval_s)
                 self.send_telemetry()
             self.send_status()

@@ -65,7 +65,7 @@ class ProcessTree:
         self._process.wait()
 
     def forward(self, number: int) -> None:
-        """Forward a signal to the command, unless the command has already received it from the terminal."""
+        """Forward a signal to the child process, unless it has already received the signal from the terminal."""
         if sys.platform != "win32" and not (self._shares_terminal and number == signal.SIGINT):
             self._signal(number)
 
@@ -81,7 +81,7 @@ class ProcessTree:
         if self._shares_terminal:
             self._process.send_signal(number)
         else:
-            with suppress(ProcessLookupError, PermissionError):  # macOS raises PermissionError for a group that contains only zombies.
+            with suppress(ProcessLookupError, PermissionError):  # macOS raises PermissionError if the process group contains only zombies.
                 os.kill(self.target, number)
 
 

@@ -122,7 +122,7 @@ else:
 
     @contextmanager
     def handle_session_end(heard: Callable[[], None]) -> Iterator[None]:
-        """Do nothing, because platforms other than Windows use signals instead."""
+        """Do nothing. On platforms other than Windows, logoff and shutdown are reported through signals."""
         yield
 
 

@@ -17,7 +17,7 @@ POLL_S: Final = 0.05
 
 
 class ApplicationQueries(LedgerAccess):
-    """Mixin that adds the application queries to the cluster host."""
+    """A cluster mixin that provides queries about client applications."""
 
     @query()
     def applications(self, name: str | None = None) -> list[ApplicationSummary]:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class ClientFindings(CapturedRequests):
-    """Mixin for the cluster host. It provides the methods that query findings (detected client problems)."""
+    """A mixin that gives :class:`ClusterHost` the methods for querying findings (detected client problems)."""
 
     @query()
     def findings(

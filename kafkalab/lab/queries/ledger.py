@@ -19,14 +19,14 @@ if TYPE_CHECKING:
 
 
 class LedgerAccess(ClientFindings):
-    """Mixin that adds the ledger queries to the cluster host."""
+    """Mixin with the methods for querying the ledger, which counts lost and duplicated records."""
 
     _ledger: LedgerWatch
     _events: EventHistory
     _voice: Voice
 
     def flush_telemetry(self) -> None:
-        """Block until all running nodes have reported their gauges, captured requests and ledger data.
+        """Block until all running nodes have reported their current state, captured requests and ledger data.
 
         Without this call, nodes report only periodically. Paused nodes are skipped.
         """
@@ -44,8 +44,8 @@ class LedgerAccess(ClientFindings):
             raise HostError(translatable("Topic {topic} does not exist.").format(topic=repr(topic)))
         self.flush_telemetry()
         counts = self._ledger.statement(topic)
-        # Also accept any topic that has producer or group activity. The list of known topics is not enough, because it comes from the
-        # active controller, and the cluster may have no active controller.
+        # A topic also counts as existing if producers or groups have used it. The list of known topics may be incomplete, because it comes
+        # from the active controller and the cluster may have none.
         if not (counts.producers or counts.groups or self._ledger.knows(topic)):
             raise HostError(translatable("Topic {topic} does not exist.").format(topic=repr(topic)))
         return counts

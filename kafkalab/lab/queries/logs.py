@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class LogQueries:
-    """Mixin for the cluster host. Provides the methods that read a replica's log."""
+    """A mixin that gives :class:`ClusterHost` the methods for reading a replica's log."""
 
     _logs: LogAccess
 

@@ -146,7 +146,7 @@ class CapturedRequests:
 
     @query()
     def flush_telemetry(self) -> None:
-        """Block until all running nodes have reported their gauges and captured requests.
+        """Block until all running nodes have reported their current state and captured requests.
 
         Without this call, nodes report only periodically. Paused nodes are skipped.
         """

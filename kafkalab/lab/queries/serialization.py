@@ -55,7 +55,7 @@ class OffsetRange(NamedTuple):
 
 
 class RecordCount(NamedTuple):
-    """A count from the ledger, such as the number of lost records, with details of which records were counted."""
+    """The number of records in a ledger category, such as "lost", along with details about those records."""
 
     records: int
     is_lower_bound: bool

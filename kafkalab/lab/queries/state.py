@@ -123,7 +123,7 @@ class StateQueries:
         """
         check_types(HostError, int | float, timeout=timeout)
         deadline = time.monotonic() + timeout
-        # Flush telemetry first. Stale gauges could wrongly satisfy the condition, for example because they omit records that were just
+        # Flush telemetry first. Stale values could wrongly satisfy the condition, for example because they omit records that were just
         # produced.
         for runner in self._supervisor.live_runners():
             runner.flush_telemetry()

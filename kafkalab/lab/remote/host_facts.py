@@ -1,4 +1,4 @@
-"""Cluster properties that the host provides once it has started."""
+"""Cluster properties that are available once the cluster has started."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 """The child process that runs a whole cluster. It is separate from the UI process, so busy nodes cannot slow down rendering.
 
-:class:`~kafkalab.lab.remote.remote_host.RemoteClusterHost` starts the child process and forwards calls to the cluster host in that process.
-The child loads the engine as soon as it starts. The parent can therefore save time by starting the child first and then reading the cluster
-options.
+:class:`~kafkalab.lab.remote.remote_host.RemoteClusterHost` starts the child process and forwards calls to the :class:`ClusterHost` in that
+process. The child loads the engine as soon as it starts. The parent can therefore save time by starting the child first and then reading
+the cluster options.
 """
 
 from __future__ import annotations
@@ -28,14 +28,14 @@ second.
 """
 
 HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_all_gone", "kill_all", "restore_rules", *COMMANDS, *QUERIES})
-"""The names of the RPC calls that are forwarded to the cluster host."""
+"""The names of the RPC calls that are forwarded to :class:`ClusterHost`."""
 CHANGES_NODES: Final = frozenset(
     {"start", "add_broker", "remove_broker", "add_controller", "remove_controller", "migrate_to_kraft", "roll_back_migration"}
 )
 
 
 class HostProcess:
-    """Lets the parent process control the cluster host and the demo traffic generator."""
+    """Lets the parent process control the :class:`ClusterHost` and the demo traffic generator."""
 
     def __init__(self, link: ParentLink) -> None:
         self._link = link
@@ -45,7 +45,7 @@ class HostProcess:
         self._closing = threading.Lock()
 
     def open(self, options: ClusterOptions) -> None:
-        """Create the host. Must be the first call.
+        """Create the :class:`ClusterHost`. This method must be called first.
 
         :raises HostError: if the options are invalid.
         :raises ConfigError: if a config is unknown or has an invalid value.
@@ -72,9 +72,10 @@ class HostProcess:
                 self._host.close()
 
     def call_workload(self, address: str, method: str, *args: Any) -> Any:
-        """Call a method on the demo traffic object, creating the object on first use.
+        """Call a method on the demo traffic generator, which is created on first use.
 
-        :param address: the object's class, as ``module:Class``. The class is loaded by name because it belongs to a higher layer.
+        :param address: the generator's class, as ``module:Class``. It is loaded by name because this package may not import from higher
+            layers.
         """
         assert self._host is not None
         with self._making_workload:

@@ -44,7 +44,8 @@ class RemoteClusterHost(ClusterProxy):
     """A proxy for a cluster that runs in a child process. Raises the same errors as :class:`ClusterHost`.
 
     :param process: a child process that has already been started.
-    :param hub: the hub that receives the telemetry. When replacing a crashed host, pass the crashed host's hub.
+    :param hub: the :class:`TelemetryHub` that receives the telemetry. When replacing an instance whose process crashed, pass that
+        instance's hub.
     :param on_ended: called from a background thread if the child exits unexpectedly.
     """
 
@@ -128,7 +129,7 @@ class RemoteClusterHost(ClusterProxy):
 
     @property
     def failure(self) -> str | None:
-        """Why the child exited; None while it is running."""
+        """The reason why the child process exited, or None if it is still running."""
         if self._child.end is None:
             return None
         return (
@@ -194,7 +195,7 @@ class RemoteClusterHost(ClusterProxy):
 
     @property
     def java_programs(self) -> dict[str, JavaProgram]:
-        """The Connect workers and word count instances, keyed by name."""
+        """The Connect workers and the instances of the word count example application, keyed by name."""
         return {level.name: level for level in self.hub.view().of(JavaProgramKey).values()}
 
     def forward(self, method: str, /, *args: Any, answer_within_s: float | None = None, **named: Any) -> Any:
@@ -241,6 +242,6 @@ class RemoteClusterHost(ClusterProxy):
         at_ms = time.time() * 1000
         dead = [node_id for node_id in self.node_ids or self._known_nodes if node_id not in self._gone_nodes]
         events: list[Event] = [NodeKilled(at_ms=at_ms, node_id=node_id, cause=cause) for node_id in dead]
-        # The host process has died. Remove the gauges for its nodes and for the faults that it injected.
+        # The process that hosts the cluster has died. Remove the telemetry values for its nodes and injected faults.
         own = keys_of_host(self.hub.levels())
         self.hub.take_in(events, dict.fromkeys(own), 0)

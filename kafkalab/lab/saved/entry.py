@@ -77,8 +77,8 @@ def to_json(entry: SavedCluster) -> str:
     data: dict[str, Any] = {"version": FILE_VERSION, **{name: getattr(entry, name) for name in _ENTRY_TYPES}}
     if entry.options is not None:
         options = {name: getattr(entry.options, name) for name in _OPTION_TYPES}
-        # Do not save --no-secure, because it applies only to the current run. If it were saved, it would keep disabling security even after
-        # the user had secured the cluster.
+        # Do not save --no-secure, because it applies only until the cluster stops. If it were saved, it would keep disabling security even
+        # after the user had secured the cluster.
         options["secure"] = entry.options.secure or None
         options["nodes"] = msgspec.to_builtins(entry.options.nodes)
         data["options"] = {**options, "data_dir": str(entry.folder), "config": dict(entry.options.config)}
@@ -86,10 +86,10 @@ def to_json(entry: SavedCluster) -> str:
 
 
 def digest_of(entry: SavedCluster) -> str:
-    """Return a digest of the entry's options. The options are first serialized and parsed again, so that they match what would be loaded
-    from the entry's file.
+    """Return a hash of the saved cluster's options. The options are serialized and parsed again first, so that they match what would be
+    loaded from disk.
 
-    Options with default values are excluded, so introducing a new option does not change existing digests.
+    Options with default values are excluded, so introducing a new option does not change existing hashes.
     """
     options, defaults = from_json(entry.key, to_json(entry).encode()).options, ClusterOptions()
     own = {name: value for name in _OPTION_TYPES if (value := getattr(options, name, None)) != getattr(defaults, name)}

@@ -38,7 +38,7 @@ def is_of_kafka(folder: Path) -> bool:
 
 
 def holds_cluster(folder: Path) -> bool:
-    """Whether the directory holds a KafkaLab cluster or an Apache Kafka node."""
+    """Whether the directory contains data from a KafkaLab cluster or an Apache Kafka node."""
     return (folder / FILE_NAME).exists() or is_of_kafka(folder)
 
 

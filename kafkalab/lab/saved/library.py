@@ -149,7 +149,7 @@ class Library:
         return self._in_folder(folder) or self.of_options(fitted(ClusterOptions(port=DEFAULT_PORT), folder))
 
     def of_address(self, address: str, *, is_read_only: bool, properties_file: str = "") -> SavedCluster:
-        """Return the saved cluster entry for an external cluster's address. A cluster that was saved as read-only stays read-only."""
+        """Return the saved entry for the external cluster at this address. A cluster that was saved as read-only stays read-only."""
         known = [entry for entry in self.entries() if entry.address == address]
         entry = max(known, key=lambda candidate: candidate.is_read_only) if known else self._unsaved(address, address)
         return replace(
@@ -232,8 +232,8 @@ class Library:
         """Record when a cluster was opened and which options were used.
 
         The saved options are left unchanged if they came from a preset or if the user has edited them in the file. The Kafka version option
-        is saved only for clusters that come from a Compose file. For other clusters, saving it would keep clients restricted to that
-        release's API versions in later runs.
+        is saved only for clusters that come from a Compose file. Otherwise, using the option once would restrict clients to that release's
+        API versions on every later start.
         """
         stored = next((candidate for candidate in self.entries() if candidate.key == entry.key), None)
         if entry.options is not None and not entry.options.compose_file:

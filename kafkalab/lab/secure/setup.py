@@ -1,7 +1,7 @@
 """Sets up security when a cluster starts, by generating additional node configs and client credentials.
 
-KafkaLab's own clients need neither the user's credentials nor an unsecured port. They use an additional loopback listener that requires a
-certificate from the cluster's CA.
+KafkaLab's own clients connect through an additional loopback listener that requires a certificate from the cluster's CA. As a result, they
+do not need the user's credentials or an unsecured port.
 """
 
 from __future__ import annotations

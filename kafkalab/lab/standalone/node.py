@@ -1,7 +1,7 @@
 """Starts a single node from its ``server.properties``, as Apache Kafka does.
 
-No cluster host is involved. Ids, ports and directories come from the config, and Kafka's defaults apply. A KRaft node's directories must
-already be formatted.
+The node runs without a ``ClusterHost``. Ids, ports and directories come from the config, and Kafka's defaults apply. A KRaft node's
+directories must already be formatted.
 
 If the config has ``zookeeper.connect`` but no ``process.roles``, the node runs as a broker in ZooKeeper mode, as in Kafka 3.9. Such a
 broker formats its own directories.

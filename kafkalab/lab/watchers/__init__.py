@@ -1,3 +1,1 @@
-"""Watchers that process a cluster's telemetry to update the client diagnostics (findings), the record delivery counts (ledger) and the
-event log.
-"""
+"""Components that process a cluster's telemetry to diagnose client problems, track record delivery and update the event log."""

@@ -86,8 +86,8 @@ class EventLog:
 
     def _admit(self, event: Event, level: int, topic: str) -> bool:
         kind = type(event).__name__
-        # Give each subcategory its own rate limit. Otherwise, internal topics could crowd out user topics, and routine changes could hide
-        # data loss.
+        # Give each subcategory its own rate limit. Otherwise, events about internal topics could crowd out events about user topics, and
+        # routine events could crowd out reports of data loss.
         key = (kind, level, topic if topic in INTERNAL_TOPICS else getattr(event, "election", ""))
         now_s = time.monotonic()
         with self._lock:

@@ -1,4 +1,4 @@
-"""The thread that updates a cluster's findings (detected client problems) and its summaries of client applications."""
+"""The thread that detects client problems (findings) and keeps the application summaries up to date."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ class FindingsWatch:
                 self._thread.start()
 
     def stop(self) -> None:
-        """Stop the thread. The findings from the final diagnostics run remain available."""
+        """Stop the thread. The most recent findings remain available."""
         if self._examiner is not None:
             self.examine()
         with self._lock:
@@ -100,7 +100,7 @@ class FindingsWatch:
             self._report(())
 
     def take_ledger(self, update: LedgerUpdate) -> None:
-        """Queue a ledger update for the next diagnostics run."""
+        """Queue a ledger update to be processed the next time the diagnostics run."""
         if self._reader is not None:
             self._ledger_updates.append(update)
 
@@ -125,7 +125,8 @@ class FindingsWatch:
     def _examine(self, reader: HubSubscription) -> None:
         ring = self._hub.requests
         if not ring.settings.of_clients:
-            # Reset the diagnostics. They track connections and group members, and that state would go stale while request capture is off.
+            # Reset the diagnostic checks. They track connections and group members, and that state would go stale while request capture is
+            # off.
             reader.close()
             self._reader, self._examiner = self._hub.open_reader(), None
             self._ledger_updates.clear()
@@ -143,9 +144,8 @@ class FindingsWatch:
         ledger = [self._ledger_updates.popleft() for _ in range(len(self._ledger_updates))]
         events: list[Event] = []
         levels: dict[LevelKey, Level | None] = {}
-        # Retry if the reads took too long, because the captured requests, the events and the current time must form a consistent snapshot.
-        # With an inconsistent snapshot, the diagnostics could miss a problem by seeing a group member's removal without its JoinGroup
-        # request.
+        # The captured requests, the events and the current time must be read at nearly the same moment, so retry if reading took too long.
+        # Otherwise, the diagnostics could see a member's removal but not its JoinGroup request, and miss a problem.
         for _ in range(READINGS_MAX):
             began_s, now_ms = time.monotonic(), time.time() * 1000
             update = ring.read(self._examiner.cursor)

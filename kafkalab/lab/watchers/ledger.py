@@ -1,4 +1,4 @@
-"""The thread that updates a cluster's ledger (its record delivery counts). The thread sleeps until a broker reports client activity."""
+"""The thread that updates a cluster's ledger, which tracks record delivery. The thread sleeps until a broker reports client activity."""
 
 from __future__ import annotations
 

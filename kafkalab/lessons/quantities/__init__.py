@@ -1,4 +1,4 @@
-"""The cluster values ("quantities") that can be used in a lesson's conditions and text. Each module covers one subject. See
+"""The cluster metrics and properties that a lesson can use in its conditions and text. They are grouped into modules by subject. See
 resources/manual/writing-lessons.md for the full list.
 """
 

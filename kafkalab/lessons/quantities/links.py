@@ -15,7 +15,7 @@ def _faults(facts: Facts, node_id: int, other: int) -> list[LinkState]:
 
 @quantity("link", "NODE NODE", words=("cut", "open"))
 def link(facts: Facts, node_id: int, other: int) -> Value:
-    """Whether the link between two nodes is cut in either direction."""
+    """Whether traffic between two nodes is blocked in at least one direction."""
     return "cut" if any(direction.is_cut for direction in _faults(facts, node_id, other)) else "open"
 
 

@@ -78,7 +78,7 @@ def quorum_epoch(facts: Facts) -> Value:
 
 @quantity("cut-links", "[NODE]")
 def cut_links(facts: Facts, node_id: int | None = None) -> Value:
-    """The number of network links that are cut in at least one direction."""
+    """The number of network links that are blocked in at least one direction."""
     level = facts.view.get(LinksKey())
     pairs = {frozenset((link.source, link.target)) for link in level.links if link.is_cut} if level is not None else set()
     return sum(node_id is None or node_id in pair for pair in pairs)

@@ -47,7 +47,7 @@ def _check_metric(_name: str, figure: str) -> None:
 
 @quantity("program", "NAME FIGURE", check=_check_metric)
 def program(facts: Facts, name: str, figure: str) -> Value:
-    """A metric from a built-in client's latest run, or None while the client is waiting to restart."""
+    """The value of a built-in client's metric since the client last started, or None while it is waiting to restart."""
     found = facts.programs.get(name)
     return None if found is None or found.state is ProgramState.STARTING else _FIGURES[figure](found.report)
 

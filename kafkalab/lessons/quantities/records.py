@@ -22,7 +22,7 @@ from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import compile_filter
 
 READ_MAX: Final = 10_000
-"""The maximum number of offsets to read from the end of each partition."""
+"""Only this many of the newest offsets in each partition are read."""
 SHOWN_BYTES_MAX: Final = 200
 
 
@@ -123,7 +123,7 @@ def split_keys(facts: Facts, topic: str) -> Value:
 
 @quantity("runs", "TOPIC")
 def runs(facts: Facts, topic: str) -> Value:
-    """The number of runs in a topic's records. A run is a sequence of consecutive records that all went to the same partition."""
+    """The number of sequences of consecutive records that went to the same partition of a topic."""
     return sum(1 for _ in groupby(record.partition for record in _matches(facts, topic)))
 
 

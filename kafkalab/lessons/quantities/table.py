@@ -22,7 +22,7 @@ _NUMBER: Final = re.compile("[0-9]{1,18}")
 
 @dataclass(frozen=True, slots=True)
 class Quantity:
-    """A value that a lesson can read from its cluster."""
+    """A cluster metric or state value that a lesson file can refer to by name."""
 
     name: str
     parameters: tuple[str, ...]
@@ -35,7 +35,8 @@ class Quantity:
         return " ".join((self.name, *self.parameters))
 
     def read_arguments(self, words: Sequence[str]) -> list[Any]:
-        """Parse the quantity's arguments. The ``measure`` function is called with the cluster snapshot, followed by these arguments.
+        """Parse the arguments that a lesson passes to this :class:`Quantity`. Its ``measure`` function receives the cluster snapshot,
+        followed by these arguments.
 
         :raises ValueError: if the arguments are invalid. The message shows the expected usage.
         """
@@ -62,18 +63,18 @@ class Quantity:
 
 
 def partition_named(word: str) -> TopicPartition | None:
-    """Parse a partition name such as ``orders-0``. Returns None if the word is not a partition name."""
+    """Parse a partition name such as ``orders-0``. Returns None if the string is not a partition name."""
     topic, _, number = word.rpartition("-")
     return TopicPartition(topic, int(number)) if topic and _NUMBER.fullmatch(number) else None
 
 
 def quantity(name: str, usage: str = "", *, check: Callable[..., object] | None = None, words: Sequence[str] = ()) -> Callable[[F], F]:
-    """Register a function that computes a quantity from a cluster snapshot.
+    """Register a function that computes a value from a cluster snapshot. Lessons can refer to the value by name.
 
     :param usage: the argument syntax. NODE and NUMBER are passed as ``int``, PARTITION as ``TopicPartition``, and others as text. ``[X]``
-        is optional, and ``X…`` takes all remaining words.
-    :param check: called with the arguments when a file is parsed; raises ValueError if they are invalid.
-    :param words: the possible values of an enumerated quantity.
+        is optional, and ``X…`` takes all remaining arguments.
+    :param check: validates the arguments when a lesson file is parsed. Raises ValueError if they are invalid.
+    :param words: the possible results, if the function returns one of a fixed set of strings.
     """
 
     def add(measure: F) -> F:

@@ -28,8 +28,7 @@ def zookeeper_leader(facts: Facts) -> Value:
 
 def _znode(facts: Facts, path: str) -> ZnodeLevel | None:
     found, root = facts.view.get(ZnodeKey(path)), facts.view.get(ZnodeKey("/"))
-    # Ignore znodes that were reported in an older epoch. They came from a former ZooKeeper leader, and may have been deleted during the
-    # leader change.
+    # Ignore znodes that a former ZooKeeper leader reported in an older epoch, because they may have been deleted during the leader change.
     return found if found is not None and root is not None and found.epoch >= root.epoch else None
 
 
@@ -91,8 +90,8 @@ def _check_moments(*names: str) -> None:
 
 @quantity("takeover-ms", "FROM TO", check=_check_moments)
 def takeover_ms(facts: Facts, start: str, end: str) -> Value:
-    """The time between two stages of a controller failover, based on the nodes' event timestamps. Only events that occurred after the most
-    recent node kill are considered.
+    """The time between two stages of a controller failover, based on the nodes' event timestamps. Only events since the last time a node
+    was killed are considered.
     """
     _check_moments(start, end)
     events = facts.events

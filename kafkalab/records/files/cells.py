@@ -1,4 +1,4 @@
-"""Converts table rows to JSON objects, and detects columns whose type is ambiguous."""
+"""Converts table rows to JSON objects, and detects columns whose data type is ambiguous."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class CellTypes:
         return {column: place for column, place in self._grouped.items() if place} | self._local | mixed
 
     def literals_in(self, row: Mapping[str, str]) -> list[str]:
-        """Return the names of the columns whose value in this row is converted to a JSON number or boolean."""
+        """Return the names of the columns in this row whose values are converted to JSON numbers or booleans."""
         return [column for column, cell in row.items() if self._text_columns.isdisjoint((column, "*")) and _literal(cell)]
 
     def as_json(self, line: int, row: Mapping[str, str]) -> str:

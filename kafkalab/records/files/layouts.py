@@ -1,4 +1,4 @@
-"""Detects whether a file contains full records (key and value) or only values. The decision takes all entries in the file into account."""
+"""Detects whether a file contains full records (key and value) or only values, by examining every entry in the file."""
 
 from __future__ import annotations
 
@@ -44,8 +44,8 @@ def decide_for_table(table: tables.Table, options: ImportOptions, survey: Survey
 
 
 def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
-    """Decide whether the JSON entries are full records. They are treated as full records if at least half of them look like records. In
-    that case, any entry without a value is rejected when it is read.
+    """Decide whether the JSON entries are full Kafka records or just values. If at least half of them look like records, all are treated as
+    records. Any entry without a value is then rejected when it is read.
     """
     count = records = resembling = 0
     record_line = other_line = wrapping_line = 0

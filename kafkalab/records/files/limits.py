@@ -27,8 +27,8 @@ _FRAMING_BYTES_MAX: Final = 32
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """The limits that a topic places on records. None means no limit. The field defaults are used if the topic is unknown, and include
-    Kafka's default maximum message size.
+    """The limits that a topic places on records. None means no limit. If the topic is unknown, the defaults apply, including Kafka's
+    default maximum message size.
     """
 
     topic: str = ""

@@ -108,7 +108,7 @@ class Survey:
     locale-formatted numbers. Locale-formatted numbers, such as 1,5, are kept as text.
     """
     doubts: list[tuple[Matter, str]] = field(default_factory=list)
-    """Uncertain assumptions that were made about the file. The UI shows them as warnings, whereas the CLI rejects the file."""
+    """Guesses about the file that may be wrong. The UI shows them as warnings, whereas the CLI rejects the file."""
     notes: list[str] = field(default_factory=list)
     """Informational messages that need no decision from the user."""
 

@@ -28,7 +28,9 @@ class Origin(StrEnum):
 
     @property
     def is_in_order(self) -> bool:
-        """Whether this tool exports records in log order. If not, it exports them in display order, which is often newest first."""
+        """Whether the tool that wrote the file exports records in log order. The other tools use their display order, which is often newest
+        first.
+        """
         return self in (Origin.KCAT, Origin.RPK)
 
 
@@ -58,7 +60,7 @@ def origin_of(written: tuple[str, ...]) -> Origin | None:
 
 
 def refuse_lossy_table(names: Collection[str]) -> None:
-    """Reject CSV files from three third-party tools whose exports lose data.
+    """Reject CSV files exported by three third-party tools that are known to lose data on export.
 
     None of these tools distinguishes a tombstone from an empty value. One of them, Redpanda Console, also replaces commas in values with
     semicolons.
@@ -156,7 +158,7 @@ def _console_content(wrapper: Mapping[str, Any], *, is_encoded: bool) -> tuple[A
         if not is_encoded:
             raise _already_decoded_error(Origin.CONSOLE, str(encoding))
         return as_json, "", True
-    # The original payload was either plain text or a quoted JSON string. Use the payload size in the export to determine which.
+    # The original payload was either plain text or a quoted JSON string. Choose the form that matches the payload size given in the export.
     spellings = [payload, as_json] if isinstance(payload, str) else [as_json]
     exact = next((text for text in spellings if not size or _size(text) == size), None)
     if exact is None and isinstance(payload, str):

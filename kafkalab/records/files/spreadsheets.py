@@ -6,7 +6,7 @@ import re
 from typing import Final
 
 QUOTED: Final = "quoted"
-"""The name of the cell encoding that prefixes text with an apostrophe, so that spreadsheets do not treat the text as a number or date."""
+"""The encoding that prefixes a cell's text with an apostrophe, so that spreadsheets do not treat the text as a number or date."""
 
 _MONTH: Final = r"(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])[a-z]{0,6}"
 _CONVERTED: Final = re.compile(rf" *+(?:true|false|(?=\D*\d)(?:[\d .,:/%()$€£¥₩e+-]|[ap]m|{_MONTH})++) *", re.IGNORECASE)

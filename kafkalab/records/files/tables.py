@@ -1,4 +1,4 @@
-"""Detects a table's delimiter and header, reports ambiguities, and reads the rows."""
+"""Reads the rows of a delimited text file. Detects the delimiter and the header, and reports any ambiguities."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     import _csv
 
 LINE_LENGTH_MAX: Final = 150_000_000
-"""The maximum line length in characters. A line of this length can hold the largest request that a broker accepts by default, even when it
-is encoded as base64.
+"""The maximum line length in characters. This is enough for a base64-encoded copy of the largest request that a broker accepts by
+default.
 """
 DELIMITERS: Final = ",;\t|"
 _TITLE_ROWS_MAX: Final = 20
@@ -172,8 +172,8 @@ def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_
             table.delimiter = delimiter
             return
         widths = Counter(len(row.cells) for row in sample)
-        # Score each delimiter by how consistently it splits the rows: count the largest set of rows that have the same number of cells. A
-        # comma in just one line does not make the file a table.
+        # Score each delimiter by how many rows it splits into the same number of cells. That way, a comma in a single line does not make
+        # the file look like a table.
         scores[delimiter] = max(((count, width) for width, count in widths.items() if width > 1), default=(0, 0))
         if sample and len(sample[0].cells) == 1 and 2 * widths[1] > len(sample):
             scores[delimiter] = (0, 0)

@@ -31,9 +31,9 @@ class Framing(StrEnum):
     APICURIO = "Apicurio"
     """Magic byte 0 and an 8-byte schema id."""
     GLUE = "AWS Glue"
-    """Magic byte 3, a compression byte, and the schema version UUID."""
+    """The AWS Glue header: magic byte 3, a compression byte, and the schema version UUID."""
     SINGLE_OBJECT = "Avro single object"
-    """Magic bytes C3 01 and the schema fingerprint."""
+    """The magic bytes C3 01, followed by the schema fingerprint."""
 
 
 class Frame(NamedTuple):

@@ -1,7 +1,7 @@
 """Compiles ``.proto`` source to descriptors with Google's protoc.
 
-protoc runs in a separate process, so a crash or a slow compile affects only one schema. protoc reads copies of the source files that have
-generated names, because the original import names are untrusted and may not be safe or valid paths.
+protoc runs in a separate process, so a crash or a slow compile affects only one schema. The source files are copied and given generated
+names, because the original import names are untrusted and may not be safe or valid paths.
 """
 
 from __future__ import annotations

@@ -20,8 +20,8 @@ DEPTH_MAX: Final = 30
 _NUMBER_MAX: Final = 2**29 - 1
 _CONTROL: Final = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
 _EVIDENCE_MIN: Final = 16.0
-"""The minimum score for data to be detected as Protobuf. The score roughly measures bits of evidence. Fewer than 1 in 10,000 random inputs
-reach this score.
+"""The minimum score for data to be detected as Protobuf. The score roughly measures, in bits, how unlikely a coincidental match is. Fewer
+than 1 in 10,000 random inputs reach this score.
 """
 
 _Fields = Iterator[tuple[int, int, int | memoryview]]
@@ -79,7 +79,7 @@ class _Reader:
         else:
             if group:
                 raise MalformedMessage
-        # Raise the score, because the last field ends exactly at the end of the data. That is unlikely for random bytes.
+        # The last field ends exactly at the end of the data. That is unlikely for random bytes, so increase the confidence score.
         evidence += 7 if last[1] == LENGTH else 2
         return {name: values[0] if len(values) == 1 else values for name, values in found.items()}, evidence
 
@@ -108,8 +108,8 @@ def _evidence_of_tag(last: tuple[int, int], number: int, wire_type: int) -> floa
     step = number - last[0]
     if step < 0 or (step == 0 and wire_type != last[1]) or wire_type == GROUP_START:
         return -8
-    # Count a repeated tag as evidence of Protobuf only if the field is a string or a message. A repeated numeric field is normally packed,
-    # so its tag appears only once.
+    # When detecting Protobuf, treat a recurring tag as evidence only if the field is a string or a message. Repeated numeric fields are
+    # normally packed, so their tag appears only once.
     if step == 0:
         return 5 if wire_type == LENGTH else -0.5
     return 5.5 if step == 1 else 3.5 if step <= 4 else 1 if number < 200 else -4

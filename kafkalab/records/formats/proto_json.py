@@ -25,12 +25,14 @@ from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.schema import brief
 
 VALUES_MAX: Final = 1_000_000
-"""The maximum number of values in a decoded record. Fields that have their default value count too, because a two-byte payload can expand
-to a thousand fields once the defaults are filled in.
+"""The maximum number of values in a decoded record. Default values count toward the limit, because a two-byte payload can expand to a
+thousand fields once the defaults are filled in.
 """
 DEPTH_MAX: Final = 100
 _UNCOUNTED_BYTES_MAX: Final = 16_000
-"""If a payload is larger than this, the number of values in it is checked before the protobuf library allocates memory for them."""
+"""For payloads larger than this, the number of encoded values is checked against the limit before the protobuf library allocates memory for
+them.
+"""
 
 Types = Callable[[str], Any]
 """A function that takes a fully qualified type name and returns an empty message of that type, or None if the type is unknown."""
@@ -371,8 +373,8 @@ def _field_named(descriptor: Any, name: str) -> Any:
 def _kind_of_value(data: Any, path: str) -> str:
     if isinstance(data, bool) or not isinstance(data, int | float | Decimal):
         return {bool: "bool_value", str: "string_value", list: "list_value", dict: "struct_value"}.get(type(data), "null_value")
-    # Reject a number that would lose precision. The user would not expect the loss, because the JSON does not show that the number is
-    # stored as a double.
+    # Reject a number that would lose precision as a double. Rounding it would surprise the user, because the JSON does not show how the
+    # number is stored.
     exact = Decimal(data)
     if not exact.is_finite() or Decimal(repr(float(exact))) != exact:
         raise FormatError(translatable("{field} would lose precision when stored as a double. Put it in quotes.").format(field=brief(path)))

@@ -51,7 +51,7 @@ class ProtoSource:
         return [imported.name for imported in self._imports if imported.modifier == modifier]
 
     def longest_name(self) -> int:
-        """Return the length of the longest name, not counting its qualifiers."""
+        """Return the length of the longest identifier. Each part of a dotted name is measured separately."""
         return max((len(name) for token in set(self._tokens) if not token.startswith(_QUOTES) for name in token.split(".")), default=0)
 
     def count_assignments(self) -> int:

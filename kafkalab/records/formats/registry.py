@@ -171,13 +171,13 @@ class SchemaRegistry:
             return ask(_context(subject))
 
     def _context_of(self, entry: dict[str, Any], schema_id: int, subject: str) -> str:
-        """Return the context in which the registry found a schema. The context is needed only to resolve references."""
+        """Return the Schema Registry context (namespace) in which a schema was found. The context is needed only to resolve references."""
         if context := _context(subject) or _context(entry.get("subject") or ""):
             return context
         if not subject or entry.get("subject") or not entry.get("references"):
             return ""
-        # If a subject has no context prefix, older registries do not report which context they used. Derive the context from the subjects
-        # that use this schema id.
+        # Older registries do not report which schema context they used for a subject that has no context prefix. Infer the context from the
+        # subjects that use this schema id.
         try:
             subjects = self._get(f"/schemas/ids/{schema_id}/subjects?subject={_quoted(subject)}", "")
         except FormatError:
@@ -302,7 +302,7 @@ class SchemaRegistry:
 
 
 def _explanation(response: http.client.HTTPResponse) -> str:
-    """Return the message from an error response. Only a single read is performed on the body, so that a slow server cannot delay the error
+    """Return the message from an error response. This makes only one read call, so that a slow server cannot delay the error
     indefinitely.
     """
     try:

@@ -14,7 +14,7 @@ from kafkalab.records.formats.base import FormatError
 
 SCHEMA_BYTES_MAX: Final = 16_000_000
 FRAME_BYTES: Final = 5
-"""The wire format starts with a zero byte and a 4-byte schema id."""
+"""The size of the wire format's header, which consists of a zero byte and a 4-byte schema id."""
 EXAMPLE_CHARACTERS_MAX: Final = 200_000
 """The maximum length of a generated example. Longer text would stall the record editor."""
 NIL_UUID: Final = "00000000-0000-0000-0000-000000000000"

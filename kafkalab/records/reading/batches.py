@@ -34,8 +34,8 @@ _OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
 count.
 """
 GROUP_BYTES: Final = 512 << 10
-"""The target size, before decompression, of a group of batches that are searched together. Grouping saves time, because starting a search
-costs as much as scanning about a hundred small records.
+"""Batches are searched in groups of about this size, measured before decompression. Grouping saves time, because starting a search costs as
+much as scanning about a hundred small records.
 """
 GROUP_PAYLOAD_BYTES_MAX: Final = 16 << 20
 """The maximum decompressed size of a group of batches that are searched together. Above this size, the batches are searched one

@@ -26,8 +26,8 @@ _log = logging.getLogger(__name__)
 ROWS_MAX: Final = 5_000_000
 SPOOL_BYTES_MAX: Final = 1 << 30
 BYTES_PER_WANTED_ROW: Final = 100_000
-"""The read budget per row that the UI requests, in bytes. Reading stops early once the total read reaches this value times the number of
-requested rows.
+"""The number of bytes to read for each row that the UI requests. Reading stops early once the combined budget for all requested rows is
+used up.
 """
 REPORT_INTERVAL_S: Final = 0.05
 TAIL_INTERVAL_S: Final = 0.25

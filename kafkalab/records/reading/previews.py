@@ -124,8 +124,8 @@ def _node(name: str | int, data: Any, allowance: Iterator[int], depth: int) -> J
         is_cut = isinstance(data, str) and len(data) > CELL_CHARACTERS
         return JsonNode(name, write_json(data[:CELL_CHARACTERS] + "…" if is_cut else data), is_cut=is_cut)
     members = islice(data.items() if isinstance(data, dict) else enumerate(data), TREE_CHILDREN if depth < TREE_DEPTH else 0)
-    # The tree has a limited number of nodes. Count all siblings against the limit before descending, so that the children of one node
-    # cannot use up the limit and hide its siblings.
+    # The tree has a node limit. Reserve space for all siblings before adding their children, so that one large subtree cannot crowd out its
+    # siblings.
     listed = [member for member, _ in zip(members, allowance, strict=False)]
     children = tuple(_node(key, child, allowance, depth + 1) for key, child in listed)
     return JsonNode(name, "{}" if isinstance(data, dict) else "[]", len(data), children, len(children) < len(data))

@@ -38,8 +38,8 @@ class RecordQuery:
 class Status:
     """The progress of a record query.
 
-    Rows are numbered from ``-tail_rows`` to ``rows - 1``. Rows that live mode adds at the top get negative numbers, so existing rows keep
-    their numbers.
+    Rows are numbered from ``-tail_rows`` to ``rows - 1``. In live mode, new rows are added at the top with negative numbers, so existing
+    rows are not renumbered.
     """
 
     rows: int = 0

@@ -19,7 +19,7 @@ class Batch(NamedTuple):
 
 
 class Located(NamedTuple):
-    """The decompressed records from consecutive batches, together with their byte positions."""
+    """The decompressed records from consecutive batches, and the byte position of each record."""
 
     payload: bytes
     starts: list[int]

@@ -50,8 +50,8 @@ class Literal:
         self._is_equality = node.operator == "="
         self.number = read_number(node.text)
         self._limits: list[tuple[Measure, int | Decimal]] = []
-        """The values that the filter's literal could represent, such as a number or a time. A comparison uses the first value whose type
-        also fits the record's field.
+        """The possible interpretations of the filter's literal, such as a number or a time. A comparison uses the first interpretation that
+        also applies to the record's field.
         """
         if self.number is not None:
             self._limits.append((self._number_measure(), self.number))

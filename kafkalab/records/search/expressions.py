@@ -73,7 +73,7 @@ def _may_grow(tree: dict[str, Any]) -> bool:
 
 
 def _without_floats(data: Any) -> Any:
-    """Convert the floats in decoded binary data to exact decimals. Each decimal has the same digits that are displayed for the float."""
+    """Convert the floats in decoded binary data to decimals, using the same digits that the UI displays."""
     if isinstance(data, dict):
         return {name: _without_floats(member) for name, member in data.items()}
     if isinstance(data, list):
@@ -131,7 +131,7 @@ class _ExactFunctions(Functions):  # type: ignore[misc]
         return bool(self._literals)
 
     def in_place_of_literal(self, found: re.Match[str]) -> str:
-        """Replace a fractional literal with a call to a function that returns its exact value."""
+        """Replace a floating-point literal with a call to a function that returns its exact decimal value."""
         if not re.search(r"\d[.eE]", found[1] or ""):
             return found[0]
         name = f"literal_{len(self._literals)}"

@@ -34,9 +34,7 @@ from kafkalab.records.times import TimeError, parse_time
 _ORDERS: Final = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 _ESCAPE: Final = re.compile(rb"\\\\|((?:\\u[0-9a-fA-F]{4})+)")
 _MAY_MATCH_ESCAPED: Final = re.compile(r"""[^ -~]|[.<>&='"`]|\[[:^]|\[[^]]*\+|\\[DPSWpx+]""")
-"""Some JSON serializers write certain characters as Unicode escapes. This pattern detects regular expressions that could match one of those
-characters.
-"""
+"""Detects a search regex that could match a character that some JSON serializers write as a Unicode escape."""
 _PLAIN_PATH: Final = re.compile(r"(\w*)(?:\.[\w-]+|\[(?:-?\d+|\*)?\])*")
 """Matches a JMESPath expression that only selects a field. Function calls are excluded, because they can produce text that is not in the
 record.
@@ -65,8 +63,8 @@ def compile_filter(text: str, decoder: Decoder, now_ms: int) -> Filter | None:
     if framed := [side for side, may_be in fields.may_be_framed.items() if may_be and _reads(node, side)]:
         screen = made.screen if made.sieve is None else screens.of_sieve(made.sieve)
         return made._replace(sieve=None, screen=None if screen is None else screens.unless_framed(screen, framed))
-    # Skip the batch-level check (screen) if the filter has only one condition. In that case, the raw byte scan (sieve) has so few false
-    # positives that the check would not save any work.
+    # Skip the batch-level check (``screen``) if the filter has only one condition. In that case, the raw byte scan (``sieve``) has so few
+    # false positives that the check would not save any work.
     return made._replace(screen=None) if made.sieve and isinstance(node, Comparison) else made
 
 
@@ -92,11 +90,11 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
 
 
 def _with_binary_formats(sieve: Sieve, names: list[str]) -> Sieve | None:
-    """Extend a raw byte scan for a JSON field so that it also matches the auto-detected binary formats. This is needed because a filter can
-    refer to fields in those formats too.
+    """Extend a byte-level search for a JSON field name so that it also matches MessagePack and Avro container data. A filter can refer to
+    fields in those formats too.
     """
-    # The raw byte scan cannot be used for a numeric field name. The name could be a field number in schemaless Protobuf, and field numbers
-    # do not appear as text in the raw bytes.
+    # Do not search the raw bytes for a numeric field name. In schemaless Protobuf, the name could be a field number, which is not encoded
+    # as text.
     if not names or names[-1].lstrip("-").isdigit():
         return None
     name = names[-1].encode(errors="replace")
@@ -152,7 +150,7 @@ def _contains(field: str, text: str, fields: Fields) -> Filter:
     if _is_whole(field):
         sieve = sieves.any_text(needles | binary | ({piece} - {b""}))
     else:
-        # Leave numbers out of the raw byte scan, because the record may store them in a different notation or in binary.
+        # Leave numbers out when searching the raw bytes, because the record may store them in a different notation or in binary.
         sieve = _word_prefilter(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
     made = _on_contents(field, fits, fields)
     screen = None if made.screen is None else screens.of_text(field or "value", text.encode(errors="replace"), made.screen)
@@ -212,7 +210,9 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
 
 
 def _may_show_binary(text: str) -> bool:
-    """Whether this text could appear in the decoded form of an auto-detected binary value (MessagePack, Protobuf or an Avro container)."""
+    """Whether this text could appear in a binary value after it is decoded. Applies to the auto-detected formats: MessagePack, Protobuf and
+    Avro containers.
+    """
     try:
         return text.startswith(("{", "[")) and write_json(read_json(text)) == text
     except JsonError:
@@ -241,7 +241,7 @@ def _is_whole(field: str) -> bool:
 
 
 def _word_prefilter(text: str) -> Sieve:
-    """Build a raw byte scan that searches for text inside JSON. The scan looks only for the longest word in the text, because JSON writers
+    """Build a prefilter that searches raw JSON bytes for some text. It looks only for the longest word in the text, because JSON writers
     differ in their spacing and in how they escape punctuation.
     """
     word = max(re.findall(r"[0-9A-Za-z_-]+|[^\x00-\x7f]+", text), key=len, default="")
@@ -254,7 +254,7 @@ def _hex_bytes(text: str) -> bytes:
 
 
 def _binary_forms(text: str) -> set[bytes]:
-    """Return the byte strings that would be displayed as ``text`` when format detection treats them as an integer or as hex."""
+    """Interpret ``text`` as an integer or as hex, and return the byte strings that it could represent."""
     forms = {form} if (form := _hex_bytes(text)) and guess(form).text == text else set()
     if re.fullmatch(r"0|-?[1-9][0-9]{0,18}", text):
         number = int(text)

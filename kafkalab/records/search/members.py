@@ -12,7 +12,7 @@ import msgspec
 from kafkalab.records.exact_json import Number
 
 UNREAD: Final = object()
-"""A sentinel for a key or value that is not clearly a JSON object. Such content must go through the regular format decoder."""
+"""A sentinel that means the key or value may not be a JSON object, so the regular format decoder must parse it."""
 
 
 class MemberReader:

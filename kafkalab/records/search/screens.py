@@ -21,7 +21,7 @@ from kafkalab.records.search.members import UNREAD, MemberReader
 from kafkalab.records.search.sieves import NOWHERE, Sieve
 
 Verdict = tuple[int, int]
-"""The result of a quick search check, as two bit masks. The first marks the records that definitely match, and the second marks the records
+"""The result of a search prefilter, as two bit masks. The first marks the records that definitely match, and the second marks the records
 that definitely do not. Unmarked records must be tested individually.
 
 Each mask uses one byte per record: the lowest bit of byte n is the flag for record n. A mask of -1 marks all records.
@@ -178,7 +178,7 @@ def negated(screen: Screen | None) -> Screen | None:
 
 
 def all_of(parts: Sequence[Screen | None]) -> Screen | None:
-    """Build a quick check that matches only if all of ``parts`` match. An entry is None if its search condition has no quick check."""
+    """Combine several prefilters with a logical AND. An entry in ``parts`` is None if that search condition has no prefilter."""
 
     def screen(columns: Columns) -> Verdict:
         holds, fails = HOLDS

@@ -32,7 +32,7 @@ def spellings(text: str) -> set[bytes]:
     """
     found = {text}
     in_utf8 = json.dumps(text, ensure_ascii=False)[1:-1]
-    # Jackson escapes only the characters beyond U+FFFF, such as emoji.
+    # The third variant matches Jackson, which escapes only the characters beyond U+FFFF, such as emoji.
     for escaped in (json.dumps(text)[1:-1], in_utf8, re.sub("[\U00010000-\U0010ffff]", lambda match: json.dumps(match[0])[1:-1], in_utf8)):
         # PHP escapes slashes; Go, Gson and .NET escape characters that have a meaning in HTML.
         found |= {escaped, escaped.replace("/", "\\/")}
@@ -75,7 +75,7 @@ ESCAPES: Final = exactly(b"\\u")
 
 
 def matching(pattern: Any) -> Sieve:
-    """Build a raw byte scan that finds the matches of a compiled RE2 pattern. The pattern must not contain anchors."""
+    """Build a prefilter that searches the raw bytes for a compiled RE2 pattern. The pattern must not contain anchors."""
 
     def sieve(data: bytes) -> Finder:
         start = end = 0
@@ -95,8 +95,8 @@ def matching(pattern: Any) -> Sieve:
 
 
 def json_number(name: str, holds: Order, limit: int | Decimal) -> Sieve:
-    """Build a raw byte scan for a numeric comparison on a JSON field. The scan finds each occurrence of the field name. It skips an
-    occurrence if the value is a plain number that fails the comparison.
+    """Build a prefilter for a numeric comparison on a JSON field. It searches the raw bytes for the field name, and skips any match whose
+    value is a plain number that fails the comparison.
     """
     # The regular expression can rule out most numbers from their leading digits alone. This avoids comparing those numbers in Python.
     failing = ["(?!)"]
@@ -126,7 +126,7 @@ def json_number(name: str, holds: Order, limit: int | Decimal) -> Sieve:
 
 
 def either(sieves: Sequence[Sieve]) -> Sieve:
-    """Combine raw byte scans with OR. A position is a possible match if any scan reports it."""
+    """Combine byte-level prefilters with OR. A position is a possible match if any prefilter reports it."""
     if len(sieves) == 1:
         return sieves[0]
 
@@ -146,8 +146,8 @@ def either(sieves: Sequence[Sieve]) -> Sieve:
 
 
 def rarest(sieves: Sequence[Sieve]) -> Sieve:
-    """Combine raw byte scans with AND. A matching record passes every scan, so any one scan finds all candidates. Use the scan whose first
-    match is furthest into the data, because it is probably the most selective.
+    """Combine several byte-level prefilters with AND. A matching record passes all of them, so running just one is enough. Choose the
+    prefilter whose first match is furthest into the data, because it is probably the most selective.
     """
     if len(sieves) == 1:
         return sieves[0]

@@ -69,7 +69,9 @@ class Producer:
         """
         self._codec = codec
         self._identity: tuple[int, int] | None = None
-        """The latest producer id and epoch obtained from the broker. A partition that has no producer id yet starts with this pair."""
+        """The latest producer id and epoch obtained from the broker. They are used for any partition that has not been assigned a producer
+        id yet.
+        """
         self._identities: dict[int, tuple[int, int]] = {}
         """The producer id and epoch used for each partition. Retries reuse the same id. If a batch were resent with a new id, the broker
         would not detect it as a duplicate.

@@ -17,7 +17,7 @@ RETRY_S: Final = 30.0
 """How long to keep retrying. This is long enough for a leader failover to complete with Kafka's default session timeout."""
 PAUSE_S: Final = 0.02
 CATCH_UP_S: Final = 0.5
-"""After an outage, the sender catches up on at most this many seconds' worth of records. The limit prevents a large burst."""
+"""After an outage, the sender makes up for at most this many seconds of missed records. The limit prevents a large burst."""
 
 Records = Generator[NewRecord, None, None]
 

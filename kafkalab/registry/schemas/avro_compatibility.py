@@ -98,7 +98,8 @@ class _Checker(ReaderWriterCompatibilityChecker):
     def reads(self, reader: Schema, writer: Schema) -> bool:
         self._comparison.step()
         if _names_differ(reader, writer):
-            # Return early. When comparing two unions, the library would otherwise compare the fields of every possible pair of records.
+            # Return early if the names differ. Otherwise, for two unions, the library would compare the fields of every possible pair of
+            # record types.
             return False
         pair = id(reader), id(writer)
         if pair not in self._verdicts:

@@ -60,8 +60,8 @@ def parse(text: str, references: Mapping[str, str]) -> AvroSchema:
     for referenced in references.values():
         for name, definition in definitions_in(read_document(referenced)).items():
             definitions.setdefault(name, definition)
-    # Reuse the record decoder's schema parser to check the structure and resolve names. It skips the rules that do not matter for decoding,
-    # so _Writer enforces those afterwards.
+    # Reuse the record decoder's schema parser to check the structure and resolve names. That parser skips the Avro rules that do not affect
+    # decoding, so _Writer checks them afterwards.
     parse_schema(text, references.values, translatable("Define it, or add a reference to the schema that defines it."))
     return AvroSchema(document, definitions)
 

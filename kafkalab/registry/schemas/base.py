@@ -30,8 +30,8 @@ def nested_too_deeply() -> InvalidSchema:
 
 
 def name_too_long(limit: int) -> InvalidSchema:
-    """Return the error for a name that is too long. An element's name is part of the full name of everything nested inside it, so a very
-    long name could exhaust memory.
+    """Return the error for a name that is too long. Names are limited because an element's name is repeated in the full name of everything
+    nested inside it, which could exhaust memory.
     """
     return InvalidSchema(translatable("A name in the schema exceeds {limit:,} characters.").format(limit=limit))
 

@@ -51,7 +51,7 @@ class Comparison:
         self.incompatibilities: list[Incompatibility] = []
 
     def step(self, count: int = 1) -> None:
-        """Count the work done toward the comparison's step limit.
+        """Add to the number of steps that the comparison has taken, and check the limit.
 
         :raises TooComplex: if the limit is exceeded.
         """

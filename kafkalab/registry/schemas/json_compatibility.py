@@ -27,7 +27,7 @@ _ITEMS_PER_STEP: Final = 10
 
 class _Problem(NamedTuple):
     path: str
-    """The location, relative to the subschemas being compared."""
+    """The location of the incompatibility, relative to the subschemas being compared."""
     kind: str
     template: str
     values: dict[str, object]
@@ -204,7 +204,7 @@ def _merged(nodes: tuple[Node, ...]) -> Node:
     keywords["type"] = ALL_TYPES.intersection(*(node.types for node in nodes))
     keywords["required"] = frozenset(name for node in nodes for name in node.keywords.get("required", ()))
     keywords["properties"] = {name: inner for node in nodes for name, inner in node.keywords.get("properties", {}).items()}
-    # The meaning of "items" depends on the "prefixItems" next to it, so both must come from the same node.
+    # The meaning of "items" depends on its sibling "prefixItems", so take both keywords from the same subschema.
     if with_items := [node for node in nodes if "items" in node.keywords]:
         keywords["prefixItems"] = with_items[-1].keywords.get("prefixItems", [])
     return Node(keywords)

@@ -252,7 +252,7 @@ def _map_entries(message: DescriptorProto, nested: dict[str, DescriptorProto]) -
 
 
 def _symbols_in(file: FileDescriptorProto) -> Iterator[str]:
-    """Yield the full names that can affect how a type name is resolved."""
+    """Yield the fully qualified names in a file that can affect how type names are resolved."""
     scope = f".{file.package}" if file.package else ""
     yield from _prefixes(scope)
     yield from (f"{scope}.{enum.name}" for enum in file.enum_type)

@@ -1,6 +1,4 @@
-"""The simulator's reference copy of a log's committed data. Data is added to the copy when it is first committed. Every replica is compared
-with this copy.
-"""
+"""The simulator's reference copy of a log, which every replica is checked against. Data is added to the copy when it is first committed."""
 
 from __future__ import annotations
 

@@ -21,12 +21,14 @@ are lost. Only poison records, which members always release, reach the limit.
 
 
 def is_poison(offset: int) -> bool:
-    """Whether the record at this offset is a poison record. Members always release such a record and never accept it."""
+    """Whether the record at this offset is a poison record. The simulated share consumers always release such a record instead of accepting
+    it.
+    """
     return offset % 50 == 13
 
 
 def check_deliveries(history: History) -> list[Anomaly]:
-    """Check a run's share group deliveries and return any anomalies."""
+    """Check the share group deliveries in a simulation, and return any anomalies."""
     found: dict[str, list[str]] = {}
     for kind, detail in _anomalies(history):
         found.setdefault(kind, []).append(detail)

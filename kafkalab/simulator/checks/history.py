@@ -46,7 +46,7 @@ from kafkalab.engine.common.ids import TopicPartition
 
 NO_OFFSET: Final = -1
 DETAILS_MAX: Final = 5
-"""The number of examples that are reported for each anomaly; all cases are counted."""
+"""The maximum number of examples to report for each anomaly. The reported count still includes every occurrence."""
 
 
 class Outcome(StrEnum):
@@ -135,7 +135,7 @@ class Ownership:
     from_ms: float
     """When the member received the response that assigned the partition."""
     until_ms: float
-    """When the member sent its last successful heartbeat that listed the partition."""
+    """The send time of the member's last successful heartbeat that included this partition."""
 
 
 @dataclass(slots=True)
@@ -149,7 +149,9 @@ class RecordDelivery:
     asked_ms: float
     at_ms: float
     epochs: tuple[int, int]
-    """The partition's leader epoch on the broker when the request was sent (``asked_ms``) and when the response arrived (``at_ms``)."""
+    """The partition's leader epoch on the broker at two times: when the request was sent (``asked_ms``) and when the response arrived
+    (``at_ms``).
+    """
     lock_ends_ms: float
     """The earliest time at which the acquisition lock can expire."""
     held_until_ms: float = -inf
@@ -181,14 +183,16 @@ class History:
     ownerships: list[Ownership] = field(default_factory=list)
     deliveries: list[RecordDelivery] = field(default_factory=list)
     is_complete: bool = False
-    """Whether all partitions were read from the first to the last offset at the end of the run."""
+    """Whether every partition was read in full at the end of the test."""
     last_readers: set[str] = field(default_factory=set)
     """The consumers that read the whole log after the producers had stopped. An empty set means that every consumer did so."""
     starts: dict[TopicPartition, int] = field(default_factory=dict)
     """For each partition, the offset below which records may have been deleted."""
     compacted: set[TopicPartition] = field(default_factory=set)
     copied: set[TopicPartition] = field(default_factory=set)
-    """The source partitions for exactly-once copying. Each record is copied in a transaction that also commits the consumed offset."""
+    """The input partitions of the exactly-once copy workload. It copies each record in a transaction that also commits the consumed
+    offset.
+    """
     unclean: set[TopicPartition] = field(default_factory=set)
     """The partitions that have had an unclean election in which the new leader was missing committed records."""
 
@@ -237,7 +241,7 @@ class _Checker:
         self._offsets: dict[TopicPartition, dict[bytes, list[int]]] = {}
         self._sorted: dict[TopicPartition, list[int]] = {}
         self._in_epochs: dict[tuple[TopicPartition, int, int], bytes] = {}
-        """For partitions with unclean elections: the value at each (partition, offset, leader epoch)."""
+        """Record values, keyed by (partition, offset, leader epoch). Used for partitions with unclean leader elections."""
         self._newest: dict[tuple[TopicPartition, bytes], int] = {}
         """The last known offset of each key in a compacted log."""
 
@@ -257,7 +261,9 @@ class _Checker:
     # --- log contents ----------------------------------------------------------------------------------
 
     def read_all(self) -> None:
-        """Determine which value is at each offset, based on what consumers read and on the acknowledgments that producers received."""
+        """Work out which value is stored at each offset, using the records that consumers read and the acknowledgments that producers
+        received.
+        """
         for poll in self._history.polls:
             if poll.tp in self._history.unclean:
                 self._check_epochs(poll)
@@ -375,7 +381,7 @@ class _Checker:
     # --- readers ---------------------------------------------------------------------------------------
 
     def check_polls(self) -> None:
-        """Check that readers do not skip records or move backwards."""
+        """Check that consumers do not skip records or move backwards."""
         position: dict[tuple[str, int, TopicPartition], int] = {}
         for poll in self._history.polls:
             if not poll.is_assigned:
@@ -486,8 +492,8 @@ class _Checker:
                         self._add_anomaly(NOT_COPIED, _format_offset(tp, offset))
 
     def _check_generations(self) -> None:
-        # For each group, record the time at which each generation is first known to exist. Both offset commits and offset fetches provide
-        # this information, because a member fetches offsets only after its generation has started.
+        # Record the earliest time at which each group generation is known to have existed. Offset commits and offset fetches both count as
+        # evidence, because a member fetches offsets only after its generation has started.
         proofs = [(commit.group, commit.done_ms, commit.generation) for commit in self._history.commits]
         proofs += [(read.group, read.at_ms, read.generation) for read in self._history.commit_reads]
         known: dict[str, list[tuple[float, int]]] = {}

@@ -29,8 +29,8 @@ Truth = Counter[tuple[str, str]]
 
 
 def keep_ledger(world: SimWorld) -> Ledger:
-    """Attach a ledger to a simulated cluster that has not started yet. The ledger counts lost and duplicated records, and sends its gauges
-    and events to the cluster's telemetry sink.
+    """Attach a ledger to a simulated cluster that has not started yet. The ledger counts lost and duplicated records, and reports the
+    counts and related events to the cluster's telemetry sink.
     """
     ledger, sink = Ledger(), world.sink
 

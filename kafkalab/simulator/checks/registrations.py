@@ -33,7 +33,7 @@ class RegistrationInvariants:
         self._unclean = unclean
         self._fail = cluster.fail
         self._power_losses_known: dict[tuple[TopicIdPartition, int], int] = {}
-        """Maps each partition and broker to the broker's power loss count at the last time it was seen in that partition's ISR."""
+        """For each (partition, broker) pair, how many times the broker had lost power when it was last seen in the partition's ISR."""
         self._members: dict[TopicIdPartition, set[tuple[int, int]]] = {}
         """Each partition's ISR as (broker id, broker epoch) pairs, as of the last ISR change."""
         self.is_on_zookeeper = False
@@ -166,8 +166,8 @@ class RegistrationInvariants:
                 )
 
     def _check_leader_waits_for_isr(self, topic: TopicImage, index: int, now: PartitionRegistration) -> None:
-        """Check that the leader waits for every member of the committed ISR before advancing the high watermark. The leader always knows
-        every member, because only the leader can add replicas to the ISR.
+        """Check that the leader waits for every member of the committed ISR before advancing the high watermark. The leader cannot be
+        unaware of a member, because only the leader can add replicas to the ISR.
         """
         sim = self._cluster.nodes.get(now.leader)
         partition = None if sim is None else self._replicas.replica(sim, (topic.name, index))
@@ -180,7 +180,7 @@ class RegistrationInvariants:
             self._power_losses_known[(key, broker_id)] = self._cluster.nodes[broker_id].power_losses
 
     def _may_be_unclean(self, image: MetadataImage, topic: str) -> bool:
-        """Whether a topic's leaders are allowed to be missing committed records."""
+        """Whether a topic allows unclean elections, in which the new leader may be missing committed records."""
         return self._unclean or image.configs.get(ConfigResource(CONFIG_TOPIC, topic), {}).get(UNCLEAN) == "true"
 
     def _on_unclean_election(

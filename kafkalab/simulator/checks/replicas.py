@@ -16,7 +16,7 @@ from kafkalab.simulator.world.cluster import SimCluster
 from kafkalab.simulator.world.node import SimNode
 
 TOMBSTONES_KEPT_MS: Final = 3_600_000
-"""If the tombstone retention is at least this long, no tombstone is deleted during a run, even if clocks jump."""
+"""The tombstone retention time that is long enough for no tombstone to be deleted during a simulation, even if clocks jump."""
 
 
 class SeenReplica:
@@ -48,7 +48,7 @@ class ReplicaInvariants:
     """Records the committed log of each partition, and compares every replica with it.
 
     :param image: the committed metadata.
-    :param unclean: whether every topic is allowed to have a leader that is missing committed records.
+    :param unclean: if True, a leader may be missing committed records, regardless of the topic.
     """
 
     def __init__(self, cluster: SimCluster, image: MetadataImage, *, unclean: bool) -> None:
@@ -61,13 +61,13 @@ class ReplicaInvariants:
         self.registrations: dict[TopicIdPartition, PartitionRegistration] = {}
         """The latest committed registration of each partition. Entries are kept after the topic is deleted."""
         self.has_used_zookeeper = False
-        """Whether the cluster has ever run in ZooKeeper mode. The flag stays set after a migration, because followers may still have high
-        watermarks from that time.
+        """Whether the cluster has ever run in ZooKeeper mode. The flag stays set after a migration to KRaft, because followers may still
+        have high watermarks from before the migration.
         """
         self._forgiven: set[TopicIdPartition] = set()
         self._compare_from_epoch: dict[TopicIdPartition, int] = {}
-        """After an unclean election, a partition's replicas may differ from the committed log. This maps each such partition to the first
-        leader epoch in which they must match it again.
+        """After an unclean election, a partition's replicas may differ from the committed log. This dict maps each such partition to the
+        first leader epoch in which its replicas must match that log again.
         """
         self._leaders: dict[tuple[TopicIdPartition, int], int] = {}
         self._seen: dict[int, SeenReplicas] = {}
@@ -123,8 +123,8 @@ class ReplicaInvariants:
             self._fail("deleted too much", problem)
 
     def forgive(self, key: TopicIdPartition) -> None:
-        """Permit the loss of a partition's committed records. The reference copy of the partition's log is discarded, and is rebuilt from
-        the next leader's log.
+        """Allow a partition to lose committed records. The simulator discards its reference copy of the log and rebuilds it from the next
+        leader's log.
         """
         self.committed.pop(key, None)
         self._forgiven.add(key)
@@ -133,8 +133,8 @@ class ReplicaInvariants:
                 del replicas[partition]
 
     def restart_comparison(self, key: TopicIdPartition, leader_epoch: int) -> None:
-        """Restart the log comparison at this leader epoch. Replicas that are still in an earlier epoch may differ from the new leader until
-        they join the ISR.
+        """Compare replica logs only from this leader epoch onward. Replicas that are still in an earlier epoch may differ from the new
+        leader until they join the ISR.
         """
         self._compare_from_epoch[key] = leader_epoch
 
@@ -159,7 +159,7 @@ class ReplicaInvariants:
         )
 
     def _check_partition(self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition, last: SeenReplica) -> bool:
-        """Check a replica. Return False if the check must be repeated later, even if the replica has not changed by then."""
+        """Check a replica. Return False to have the replica checked again later, even if it has not changed."""
         if self._compare_from_epoch and key in self._compare_from_epoch and self._predates_unclean_election(sim, partition, key):
             return False
         name, log = last.name, partition.log
@@ -172,7 +172,7 @@ class ReplicaInvariants:
             self._fail("high watermark moved back", f"{name}: from {last.high_watermark} to {high_watermark}")
         committed = self.committed.get(key)
         if committed is None:
-            # Treat internal topics as uncompacted. Their segments are so large that no compaction happens during a run.
+            # Treat internal topics as uncompacted. Their segments are so large that no compaction happens during a simulation.
             is_compacted = log.config.compacted and not partition.topic_partition[0].startswith("__")
             committed = CommittedLog(log.log_start_offset)
             if is_compacted:
@@ -185,7 +185,8 @@ class ReplicaInvariants:
             self._fail(
                 "committed records truncated", f"{name}: its log was truncated to {log_end}, below its high watermark {last.high_watermark}"
             )
-        # The share coordinator deletes old records from its own topic. If it deletes too many, the share group delivery checks will fail.
+        # Skip the share state topic, because the share coordinator deletes its old records on purpose. If the coordinator deletes too many,
+        # the share group delivery checks will catch it.
         is_pruned = log.topic_partition.topic == SHARE_GROUP_STATE_TOPIC
         if log.log_start_offset and not is_pruned and log.log_start_offset > self.retention.max_start_offset(key):
             self._fail("deleted too much", f"{name} starts at {log.log_start_offset}: {self.retention.why(key)}")
@@ -203,11 +204,11 @@ class ReplicaInvariants:
                 self._check_isr_of_leader(partition, key, name)
         else:
             if high_watermark > committed.end_offset and last.is_leader:
-                # One metadata update changed both the ISR and the leader. The ISR change was applied first and advanced the high watermark.
-                # Check the records that it committed while this replica was still the leader.
+                # One metadata update changed both the ISR and the leader. The ISR change was applied first, so this replica advanced the
+                # high watermark while it was still the leader. Check the newly committed records.
                 self._check_newly_committed(sim, partition, key, committed, name, last.epoch)
-            # In ZooKeeper mode, a follower's high watermark can exceed the leader's after data loss that the simulation allows. This
-            # happens because the follower keeps its old high watermark if the new leader still has the records below that offset.
+            # In ZooKeeper mode, the simulation permits some data loss, after which a follower's high watermark can exceed the leader's. The
+            # follower keeps its old high watermark if the new leader still has the records below that offset.
             is_kept = self.has_used_zookeeper and key in self._forgiven and last.high_watermark in (-1, high_watermark)
             if high_watermark > committed.end_offset and not self._unclean and not is_kept:
                 self._fail(

@@ -40,8 +40,7 @@ class RetentionWatch:
     def deleted(self, event: SegmentsDeleted, committed: CommittedLog) -> str | None:
         """Check a segment deletion. Returns a description of the violation, or None if the deletion was allowed.
 
-        A deletion is checked only on the first replica that deletes a given offset. After that, the other replicas are allowed to delete
-        the offset too.
+        Only the first replica to delete a given offset is checked. After that, the other replicas are allowed to delete the offset too.
         """
         sim = self._cluster.nodes.get(event.node_id)
         manager = None if sim is None or sim.node is None else sim.node.replica_manager

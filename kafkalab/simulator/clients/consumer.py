@@ -139,7 +139,7 @@ class SimConsumer(SimClient):
         def answered(response: FetchResponse | None) -> None:
             self._fetching.discard(leader)
             if response is None or response.error_code:
-                # The next request opens a new session.
+                # Drop the fetch session, so that the next request opens a new session.
                 del self._sessions[leader]
             else:
                 session.id = response.session_id
@@ -194,8 +194,8 @@ class SimConsumer(SimClient):
             self.history.polls.append(poll)
 
     def _reset_position(self, tp: TopicPartition) -> None:
-        """Reset the consumer's position to the log start offset. Later polls are recorded as a new read sequence, so that the jump is not
-        reported as an anomaly.
+        """Reset the consumer's position to the log start offset. Later polls are recorded separately from earlier ones, so that the jump in
+        offsets is not reported as an anomaly.
         """
         leader = self.leader_of(tp)
         if leader is None or tp in self._resetting:

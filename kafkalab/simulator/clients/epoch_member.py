@@ -25,8 +25,8 @@ _REJOIN: Final = frozenset({Errors.FENCED_MEMBER_EPOCH, Errors.STALE_MEMBER_EPOC
 class SimEpochMember(SimMember):
     """A group member that uses server-side partition assignment.
 
-    Operations in the client history must have a group generation. This group protocol has no equivalent, because members can be in
-    different epochs at the same time. The member therefore records a constant instead.
+    The simulator records a group generation with each client operation. This group protocol has no generations, because members can be in
+    different epochs at the same time, so a constant is recorded instead.
     """
 
     def __init__(self, *arguments: Any, **more: Any) -> None:

@@ -139,7 +139,7 @@ class SimTransactor(SimClient):
     def _ask_coordinator(
         self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], then: Callable[[Errors, DecodedT], None], group: str = ""
     ) -> None:
-        """Retry a request until the coordinator returns a non-retriable response.
+        """Send a request to the coordinator, retrying until it succeeds or fails with a non-retriable error.
 
         :param group: send to this group's coordinator instead of the transaction coordinator.
         """

@@ -1,1 +1,1 @@
-"""The faults that a simulation injects, planned from its seed."""
+"""The faults that a simulation injects. The random seed determines the fault schedule."""

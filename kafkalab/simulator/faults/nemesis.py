@@ -32,9 +32,7 @@ if TYPE_CHECKING:
     )
 
 CLOCK_JUMP_MAX_S: Final = 1_200.0
-"""The largest clock jump. Two jumps must total less than an hour, because brokers reject timestamps that are an hour ahead of
-their clock.
-"""
+"""The largest clock jump. Two jumps must total less than an hour, because brokers reject timestamps that are an hour in the future."""
 DISK_FREE_MAX: Final = 20_000
 VOTERS_MIN: Final = 2
 ASK_WITHIN_MS: Final = 20_000.0
@@ -103,9 +101,9 @@ KINDS: Final[Mapping[str, float]] = {
 
 
 def plan(rng: Random, *, for_ms: float, brokers: Sequence[int], controllers: Sequence[int], kinds: Sequence[str] = ()) -> list[Episode]:
-    """Plan the faults of a simulation run, ordered by start time.
+    """Choose the faults to inject in a simulation, ordered by start time.
 
-    Most runs use only a subset of the fault kinds, so that each selected kind occurs more often.
+    Most simulations use only some kinds of fault, so that each of those kinds occurs more often.
 
     :param kinds: the kinds of fault to use. Defaults to a random subset.
     """
@@ -158,7 +156,7 @@ def _episode(rng: Random, kind: str, at_ms: float, brokers: list[int], controlle
 class Nemesis:
     """Injects the planned faults into a simulated cluster.
 
-    :param topics: the topics on which faults may trigger reassignments and leader elections.
+    :param topics: the topics that can be chosen for random reassignments and leader elections.
     :param tell: called with a description of each fault, for the simulation's timeline.
     """
 
@@ -180,7 +178,7 @@ class Nemesis:
             self._world.at(start_ms + episode.at_ms, lambda episode=episode: self._begin(episode))  # type: ignore[misc]
 
     def finish(self) -> None:
-        """End all faults, so that every node is running and all links and disks are healthy."""
+        """Clear all faults, so that every node is running and all network links and disks are healthy."""
         self._is_over = True
         world = self._world
         world.heal()
@@ -224,7 +222,9 @@ class Nemesis:
         return up
 
     def is_protected(self, node_id: int) -> bool:
-        """Whether this broker is currently exempt from unclean shutdowns. A broker is exempt while another broker is still recovering."""
+        """Whether the simulator must currently avoid shutting this broker down uncleanly. This is the case while another broker is still
+        recovering.
+        """
         self._lost_power = {node_id for node_id in self._lost_power if not self._has_recovered(node_id)}
         return node_id in self._world.broker_ids and bool(self._lost_power - {node_id})
 
@@ -473,7 +473,7 @@ def _nothing() -> None:
 
 
 TRY_AGAIN: Final = frozenset(
-    # KAFKA_STORAGE_ERROR is returned when a controller's disk is full.
+    # Also retry on KAFKA_STORAGE_ERROR, which a controller returns when its disk is full.
     {Errors.NOT_CONTROLLER, Errors.REQUEST_TIMED_OUT, Errors.COORDINATOR_NOT_AVAILABLE, Errors.KAFKA_STORAGE_ERROR}
 )
 _VOTERS_EXPECTED: Final = frozenset(

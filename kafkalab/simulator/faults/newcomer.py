@@ -81,7 +81,7 @@ class Newcomer:
             self._world.restart(NEWCOMER_ID)
 
     def finish(self) -> None:
-        """Stop adding and removing the broker. If the broker is currently in the cluster, it is left in place."""
+        """Stop the cycle of adding and removing the broker. If the broker is currently in the cluster, it stays there."""
         self._is_over = True
         if self._stage in (_Stage.LEAVING, _Stage.STOPPING):
             self._stage = _Stage.HERE

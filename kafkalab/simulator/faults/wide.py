@@ -51,7 +51,7 @@ MAJORITY_WITHOUT_TWO: Final = 4
 """If a quorum has more than this many voters, it keeps a majority even after losing the leader and one other voter."""
 SLOW_MS: Final = 400.0
 MAJORITY_WITHOUT_ONE: Final = 3
-"""The number of running voters needed for a contested election: two candidates, and a third voter whose vote they compete for. A quorum
+"""The number of running voters needed for a contested election. Two are candidates, and they compete for the vote of the third. A quorum
 larger than this still has enough voters after it loses its leader.
 """
 BACK_TO_VOTE_MS: Final = 2_000.0
@@ -66,7 +66,7 @@ RATES: Final = (5_000, 20_000, 100_000)
 
 
 def plan_wide_faults(rng: Random, *, for_ms: float, kinds: Sequence[str] = ()) -> list[Episode]:
-    """Plan this module's faults for a run, ordered by start time.
+    """Schedule the faults defined in this module for one simulation run. The result is sorted by start time.
 
     :param kinds: the kinds to use; by default a random subset.
     """
@@ -255,7 +255,7 @@ class WideNemesis(Nemesis):
     # --- replication -----------------------------------------------------------------------------------
 
     def _race_isr(self, episode: Episode) -> Callable[[], None] | None:
-        """Change a partition while its leader's request to expand the ISR is in flight."""
+        """Change a partition's state while an ISR expansion request from its leader is in flight."""
         world, rng = self._world, Random(int(episode.amount))
         found = self._partition(rng, self._topics)
         controller = world.active_controller()

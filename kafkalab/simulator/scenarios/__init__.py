@@ -1,3 +1,3 @@
-"""Scripted scenarios that reproduce the failures behind some of Kafka's design decisions. Each scenario checks that a Kafka guarantee
-holds. Scenarios can run in the simulator or on a live cluster.
+"""Scripted scenarios that reproduce the failures that motivated parts of Kafka's design. Each scenario checks that a Kafka guarantee holds.
+Scenarios can run in the simulator or on a live cluster.
 """

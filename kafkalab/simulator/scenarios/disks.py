@@ -17,7 +17,7 @@ from kafkalab.simulator.scenarios.stage import ScenarioStage, Setup
 
 
 def full_directory(stage: ScenarioStage) -> None:
-    """R22: a log directory runs out of space."""
+    """Scenario R22: a log directory runs out of space."""
     stage.create_assigned_topic(TOPIC, ((1, 2),) * 4)
     partitions = [PartitionClient(stage, TOPIC, index) for index in range(4)]
     for partition in partitions:

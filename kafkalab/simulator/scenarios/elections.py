@@ -56,7 +56,7 @@ def last_replica_standing(stage: ScenarioStage) -> None:
 
 
 def call_me_maybe(stage: ScenarioStage) -> None:
-    """R11: the network partition from Jepsen's "Call me maybe"."""
+    """Scenario R11: the network partition described in Jepsen's "Call me maybe"."""
     stage.create_assigned_topic(TOPIC, ((1, 2, 3),))
     stage.create_assigned_topic(UNSAFE, ((1, 2, 3),), min_insync_replicas=1, unclean_leader_election_enable=True)
     safe, unsafe = PartitionClient(stage, TOPIC), PartitionClient(stage, UNSAFE)
@@ -107,7 +107,7 @@ def call_me_maybe(stage: ScenarioStage) -> None:
 
 
 def unclean_election(stage: ScenarioStage) -> None:
-    """R12: the cost of an unclean leader election."""
+    """Scenario R12: an unclean leader election loses records."""
     partition = one_topic(stage, 1, 2, unclean_leader_election_enable=True)
     producer = producer_id(stage, 2)
 
@@ -167,7 +167,7 @@ def unclean_election(stage: ScenarioStage) -> None:
 
 
 def idempotent_retry(stage: ScenarioStage) -> None:
-    """R13: an idempotent producer retries a batch."""
+    """Scenario R13: an idempotent producer retries a batch."""
     partition = one_topic(stage, 1, 2)
     producer = producer_id(stage, 2)
 
@@ -215,7 +215,7 @@ def idempotent_retry(stage: ScenarioStage) -> None:
 
 
 def paused_leader(stage: ScenarioStage) -> None:
-    """R25: the partition leader is paused."""
+    """Scenario R25: the partition leader is paused."""
     partition = one_topic(stage, 1, 2, 3, min_insync_replicas=2)
     partition.write(3)
     before = partition.state.leader_epoch

@@ -45,7 +45,9 @@ def _ask(stage: ScenarioStage, api_key: Api[BodyT], version: int, body: BodyFor[
 
 
 class _Member:
-    """A group member that uses the consumer protocol (KIP-848). It sends heartbeats only when the script tells it to."""
+    """A group member that uses the consumer protocol (KIP-848). It does not send heartbeats automatically; the scenario triggers each
+    one.
+    """
 
     def __init__(self, stage: ScenarioStage, name: str, instance_id: str | None = None) -> None:
         self._stage = stage
@@ -102,7 +104,7 @@ class _Member:
 
 
 class _ClassicMember:
-    """A static group member that uses the classic protocol. It revokes all its partitions before rejoining."""
+    """A static group member that uses the classic protocol. It gives up all its partitions before rejoining."""
 
     def __init__(self, stage: ScenarioStage, instance_id: str) -> None:
         self._stage = stage
@@ -152,7 +154,7 @@ class _ClassicMember:
 
 
 def changing_members(stage: ScenarioStage) -> None:
-    """R20: unresponsive members, duplicate instance ids and mixed group protocols."""
+    """Scenario R20: unresponsive members, duplicate instance ids and mixed group protocols."""
     stage.create_assigned_topic(TOPIC, ((1, 2, 3), (2, 3, 1)))
     stage.look_at(group=GROUP)
     _migrate(stage, _expire_silent_member(stage))

@@ -25,7 +25,7 @@ METADATA_FOLDER: Final = f"{METADATA_TOPIC}-0"
 
 
 def minority_and_snapshots(stage: ScenarioStage) -> None:
-    """R24: the active controller loses its majority, the quorum restarts, and a controller catches up from a snapshot."""
+    """Scenario R24: the active controller loses its majority, the quorum restarts, and a controller catches up from a snapshot."""
     partition = one_topic(stage, 1, 2, 3)
     partition.write(2)
     old = _wait_for_active_controller(stage)

@@ -14,7 +14,7 @@ from kafkalab.simulator.scenarios.sim_stage import SimStage
 
 
 def record_scenario(scenario_id: str) -> Recording:
-    """Run a scenario in the simulator, and return a recording that includes its steps and verdict."""
+    """Run a scenario in the simulator, and return a recording that includes the scenario's steps and result."""
     scenario = find(scenario_id)
     assert scenario is not None, "the window offers the catalogue"
     stage = SimStage(scenario.setup, record=True)

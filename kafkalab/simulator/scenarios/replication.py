@@ -33,7 +33,7 @@ def one_topic(stage: ScenarioStage, *replicas: int, **config: object) -> Partiti
 
 
 def follower_restarts_behind_the_high_watermark(stage: ScenarioStage) -> None:
-    """R1: a follower restarts while behind the high watermark."""
+    """Scenario R1: a follower restarts while it is behind the high watermark."""
     partition = one_topic(stage, 1, 2)
     partition.write(3)
     stage.wait(lambda: partition.high_watermark(2) == 3, "the follower knows the high watermark")
@@ -68,7 +68,7 @@ def follower_restarts_behind_the_high_watermark(stage: ScenarioStage) -> None:
 
 
 def both_lose_what_was_not_flushed(stage: ScenarioStage) -> None:
-    """R2: both replicas lose their unflushed data."""
+    """Scenario R2: both replicas lose their unflushed data."""
     partition = one_topic(stage, 1, 2)
     partition.write(5)
     stage.wait(lambda: partition.end(2) == 5, "the follower has all records")
@@ -96,7 +96,7 @@ def both_lose_what_was_not_flushed(stage: ScenarioStage) -> None:
 
 
 def three_fast_unclean_elections(stage: ScenarioStage) -> None:
-    """R3: three unclean elections in quick succession."""
+    """Scenario R3: three unclean leader elections in quick succession."""
     partition = one_topic(stage, 1, 2, unclean_leader_election_enable=True)
     partition.write(2)
     stage.wait(lambda: partition.end(2) == 2, "the follower has all records")
@@ -121,7 +121,7 @@ def three_fast_unclean_elections(stage: ScenarioStage) -> None:
 
 
 def stale_and_future_epochs(stage: ScenarioStage) -> None:
-    """R4: requests with stale and future leader epochs."""
+    """Scenario R4: requests with stale and future leader epochs."""
     partition = one_topic(stage, 1, 2, 3)
     partition.write(3)
     before = partition.state.leader_epoch
@@ -220,7 +220,7 @@ def _elect_preferred_leader(stage: ScenarioStage, partition: PartitionClient) ->
 
 
 def diverging_fetch_moves_nothing(stage: ScenarioStage) -> None:
-    """R6: a fetch from a diverged follower does not count as progress."""
+    """Scenario R6: a fetch from a diverged follower does not count as replication progress."""
     partition = one_topic(stage, 1, 2)
     partition.write(2)
     before = partition.state.leader_epoch
@@ -257,7 +257,7 @@ def diverging_fetch_moves_nothing(stage: ScenarioStage) -> None:
 
 
 def shrink_commits(stage: ScenarioStage) -> None:
-    """R7: shrinking the ISR commits pending records."""
+    """Scenario R7: pending records are committed when the ISR shrinks."""
     partition = one_topic(stage, 1, 2)
     partition.write(1)
     stage.isolate(1, 2)
@@ -276,7 +276,7 @@ def shrink_commits(stage: ScenarioStage) -> None:
 
 
 def stale_follower_does_not_flap(stage: ScenarioStage) -> None:
-    """R8: a stale follower does not flap in and out of the ISR."""
+    """Scenario R8: a stale follower does not flap in and out of the ISR."""
     partition = one_topic(stage, 1, 2, min_insync_replicas=2)
     partition.write(1)
     stage.wait(lambda: partition.high_watermark(1) == 1, "the record is committed")
@@ -314,7 +314,7 @@ def stale_follower_does_not_flap(stage: ScenarioStage) -> None:
 
 
 def stale_broker_epoch_does_not_join(stage: ScenarioStage) -> None:
-    """R9: a replica with a stale broker epoch cannot join the ISR."""
+    """Scenario R9: a replica with a stale broker epoch cannot join the ISR."""
     partition = one_topic(stage, 1, 2, 3)
     partition.write(1)
     stale = stage.broker_epoch(3)

@@ -36,7 +36,7 @@ class Verdict:
     scenario: Scenario
     stage: str
     violation: str | None
-    """The guarantee that was violated; None if all held."""
+    """The guarantee that was violated, or None if there was no violation."""
     steps: tuple[Step, ...]
     stage_s: float
     """The time elapsed since the cluster became ready. This is virtual time in the simulator and real time on a live cluster."""

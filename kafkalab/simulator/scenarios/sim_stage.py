@@ -245,5 +245,6 @@ class _SimFiles(NodeFiles):
         self._storage.remove(self._root / name)
 
     def _mark_tampered(self) -> None:
-        # Treat the tampering as a power loss, so that the invariant checks allow committed records to be missing from this node's disk.
+        # Record the deliberate file changes as a power loss, so that the invariant checks allow committed records to be missing from this
+        # node's disk.
         self._node.power_losses += 1

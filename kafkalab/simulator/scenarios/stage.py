@@ -46,7 +46,7 @@ class Violated(AssertionError):
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """The cluster configuration that a script needs."""
+    """The cluster configuration that a scenario needs."""
 
     brokers: int = 3
     controllers: int = 3
@@ -226,8 +226,8 @@ class ScenarioStage(ForwardedCommands, ABC):
 
     @abstractmethod
     def note_verdict(self, scenario_id: str, violation: str | None) -> None:
-        """If the scenario is being recorded, add its verdict to the recording. If a guarantee was violated, the app will open the recording
-        at the time of the violation.
+        """If the scenario is being recorded, add its result to the recording. If a guarantee was violated, the recording will open at the
+        moment of the violation.
         """
 
     def execute(self, call: Call) -> Any:

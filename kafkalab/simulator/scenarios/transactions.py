@@ -123,7 +123,7 @@ class TransactionalProducer:
 
 
 def coordinator(stage: ScenarioStage) -> int:
-    """Return the transaction coordinator for the transactional id that all scripts share."""
+    """Return the coordinator for the transactional id that all scenarios use."""
     asked = [node_id for node_id in stage.broker_ids if stage.is_alive(node_id)]
 
     def attempt() -> int | None:
@@ -175,7 +175,7 @@ def _wait_markers(partition: PartitionClient, count: int, what: str) -> None:
 
 
 def zombie(stage: ScenarioStage) -> None:
-    """R14: a zombie producer is fenced."""
+    """Scenario R14: a zombie producer is fenced."""
     partition = one_topic(stage, 1, 2, 3)
     old = TransactionalProducer(stage, partition)
     old.write([b"old-0"])
@@ -208,7 +208,7 @@ def zombie(stage: ScenarioStage) -> None:
 
 
 def late_batch(stage: ScenarioStage) -> None:
-    """R15: a transactional batch arrives late."""
+    """Scenario R15: a transactional batch arrives late."""
     partition = one_topic(stage, 1, 2, 3)
     producer = TransactionalProducer(stage, partition, is_old=True)
     producer.begin()
@@ -232,7 +232,7 @@ def late_batch(stage: ScenarioStage) -> None:
 
 
 def late_end(stage: ScenarioStage) -> None:
-    """R16: an EndTxn request arrives late."""
+    """Scenario R16: an EndTxn request arrives late."""
     partition = one_topic(stage, 1, 2, 3)
     producer = TransactionalProducer(stage, partition)
     producer.write([b"first"])
@@ -260,7 +260,7 @@ def late_end(stage: ScenarioStage) -> None:
 
 
 def late_marker(stage: ScenarioStage) -> None:
-    """R17: a transaction marker arrives late."""
+    """Scenario R17: a transaction marker arrives late."""
     partition = one_topic(stage, 1, 2, 3)
     producer = TransactionalProducer(stage, partition)
     producer.write([b"first"])
@@ -298,7 +298,7 @@ def late_marker(stage: ScenarioStage) -> None:
 
 
 def coordinator_dies(stage: ScenarioStage) -> None:
-    """R18: the coordinator dies during a commit."""
+    """Scenario R18: the coordinator dies during a commit."""
     first = coordinator(stage)
     leader, second = sorted({1, 2, 3} - {first})
     partition = one_topic(stage, leader, second)

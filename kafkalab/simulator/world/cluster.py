@@ -30,7 +30,7 @@ DEFAULTS: Final[Mapping[str, str]] = {
     "group.initial.rebalance.delay.ms": "0",
 }
 """The broker configs for which the simulator overrides Kafka's defaults. Replication factors are set separately. Internal topics get fewer
-partitions to make runs faster.
+partitions to speed up simulations.
 """
 
 

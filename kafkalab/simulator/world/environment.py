@@ -1,6 +1,6 @@
 """The environment of the simulated nodes: time, the network, random numbers and client machines.
 
-The environment also records why a run failed. Any node, check or client can report a failure.
+The environment also records why a simulation failed. Any node, invariant check or client can report a failure.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class SimulationFailed(AssertionError):
 class SimEnvironment(ABC):
     """The environment in which simulated nodes run.
 
-    :param seed: the random seed, which fully determines the run.
+    :param seed: the random seed, which fully determines what happens in the simulation.
     """
 
     def __init__(self, seed: int) -> None:

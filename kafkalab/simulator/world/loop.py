@@ -133,8 +133,8 @@ class SimLoop:
                 self._notify_step()
 
     def _notify_step(self) -> None:
-        # Treat each callback as a separate simulation step. Invariants are checked only on the node that ran last, so resuming several
-        # nodes in one step would leave the others unchecked.
+        # Treat each callback as a separate simulation step. After each step, invariants are checked only on the node that ran last. If
+        # several nodes ran in one step, the earlier nodes would not be checked.
         if self.on_step is not None:
             self.on_step()
 
@@ -208,7 +208,7 @@ class SimLoop:
         try:
             return await connected
         finally:
-            # Break the reference cycle (future -> exception -> frame). A run would otherwise create thousands of these cycles.
+            # Break the reference cycle (future -> exception -> frame). A simulation would otherwise create thousands of these cycles.
             del connected
 
     async def create_server(

@@ -35,7 +35,7 @@ SPLIT_PROBABILITY: Final = 0.01
 SYN_RETRY_MS: Final = 1_000.0
 SYN_RETRIES_MAX: Final = 5
 RESENT_WITHIN_MS: Final = 2_000.0
-"""The maximum time that blocked data takes to arrive after a link heals."""
+"""After a network link is restored, data that was blocked arrives within this time."""
 FIRST_EPHEMERAL_PORT: Final = 32_768
 
 _DATA: Final = 0
@@ -58,7 +58,7 @@ class SimTransport(asyncio.Transport):
         self._is_reading_paused = False
         self._unread: deque[tuple[int, bytes]] = deque()
         self.is_over = False
-        """Whether this end of the connection is fully closed, so that its machine no longer has any state for it."""
+        """Whether this end of the connection is fully closed. If so, the simulated machine no longer has any state for the connection."""
 
     # --- asyncio's interface ---------------------------------------------------------------------------
 
@@ -176,9 +176,9 @@ class _Pipe:
         self._line_free_ms = 0.0
         self._held: deque[tuple[int, bytes]] = deque()
         self.withheld_bytes = 0
-        """The number of bytes that cannot be delivered because the link is cut or the peer has closed the connection. The sending node sees
-        this count as the size of its write buffer. As a result, it notices undelivered data immediately, as a real node would on a loopback
-        connection.
+        """The number of bytes that cannot be delivered because the network link is down or the peer has closed the connection. This count
+        is reported to the sending node as its write buffer size. The node therefore notices undelivered data immediately, as it would on a
+        real loopback connection.
         """
 
     def send(self, kind: int, data: bytes) -> None:
@@ -229,7 +229,7 @@ class _Pipe:
         it has a 50% chance of being kept and delivered later.
         """
         if self._held and self._network.rng.random() < 0.5:
-            # Sometimes the sender's machine keeps retransmitting the buffered data.
+            # Simulate the case in which the sender's machine keeps retransmitting the buffered data.
             self._held.append((_FIN, b""))
             return
         self._held.clear()
@@ -237,7 +237,7 @@ class _Pipe:
         self.send(_RST, b"")
 
     def flush(self) -> None:
-        """Retransmit the blocked data after the link has healed."""
+        """Retransmit the blocked data once the network link is restored."""
         if self._link.is_blocked:
             return
         self._link.holding.pop(self, None)
@@ -370,7 +370,7 @@ class SimNetwork:
 
     @property
     def faults(self) -> list[LinkFault]:
-        """All current faults."""
+        """All current network faults."""
         return [link.fault for _, link in sorted(self._links.items()) if link.fault is not None]
 
     def _unblock(self, link: _SimLink) -> None:

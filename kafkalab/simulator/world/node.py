@@ -76,7 +76,7 @@ class SimNode:
         """Why the node last crashed."""
         self.on_step: Callable[[SimNode], None] | None = None
         self.on_vote: Callable[[SimNode, ElectionState], None] | None = None
-        """Called with each election state that the quorum member persists."""
+        """Called each time the quorum member persists its election state. The argument is the new state."""
         self.on_applied: Callable[[SimNode, int, bytes], None] | None = None
         """Called with the zxid and the bytes of each transaction that the ZooKeeper server applies."""
         self.is_dark = False
@@ -110,7 +110,7 @@ class SimNode:
         return -1 if self.server is None else self.server.zab.applied_zxid
 
     def flush_telemetry(self) -> None:
-        """Make a running node report its gauges now, instead of at the next reporting interval."""
+        """Make a running node report its current telemetry values now, instead of at the next reporting interval."""
         if self._process is not None and self.loop is not None and self.is_running:
             self.loop.run(self._process.flush_telemetry)
 
@@ -221,7 +221,7 @@ class SimNode:
         loop.run(lambda: node.stop(stopped, handover_ms=timeout_ms * HANDOVER_FRACTION))
 
     def pause(self) -> None:
-        """Stop executing the node; its sockets stay open."""
+        """Pause the node, leaving its sockets open."""
         if self.loop is not None and not self.loop.is_paused:
             self.loop.pause()
             self._sink.emit(NodePaused(at_ms=self._wall_ms(), node_id=self.node_id, cause=CAUSE))

@@ -68,7 +68,7 @@ class Scheduler:
         self.steps = 0
         """The number of events that have run."""
         self.touched: ScheduledLoop | None = None
-        """The loop that ran last."""
+        """The simulated event loop that ran most recently."""
         self.cancelled = 0
         """The number of cancelled events in the queue."""
         self._rng = rng

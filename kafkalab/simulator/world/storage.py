@@ -135,7 +135,7 @@ class MemoryStorage:
     # --- faults ----------------------------------------------------------------------------------------
 
     def set_faults(self, faults: Iterable[DiskFault]) -> None:
-        """Set the faults, replacing any existing ones."""
+        """Set the disk faults to inject, replacing any existing ones."""
         self.faults.set(faults)
 
     def check_change(self, path: str | Path) -> None:

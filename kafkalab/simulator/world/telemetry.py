@@ -32,7 +32,7 @@ class SimSink:
         self.events: deque[TimedEvent] = deque(maxlen=EVENTS_KEPT_MAX)
         self.dropped = 0
         self.levels: dict[LevelKey, Level] | None = None
-        """The latest value of each gauge, or None if gauges are not collected. To collect them, assign a dict before the
+        """The latest value for each telemetry key, or None if the values are not collected. To collect them, assign a dict before the
         simulation starts.
         """
         self.on_tally: Callable[[NodeReport], None] | None = None
@@ -42,7 +42,7 @@ class SimSink:
 
     @property
     def keeps_levels(self) -> bool:
-        """Whether gauge values are needed, either to be stored or to be passed to an observer."""
+        """Whether this sink needs telemetry values, either to store them or to pass them to an observer."""
         return self.levels is not None or bool(self.level_watchers)
 
     def emit(self, event: Event) -> None:
@@ -54,7 +54,7 @@ class SimSink:
             watch(event)
 
     def level(self, key: LevelKey, value: Level | None) -> None:
-        """Store a gauge's latest value."""
+        """Store the latest value for a telemetry key."""
         for watch in self.level_watchers:
             watch(key, value)
         if self.levels is not None:

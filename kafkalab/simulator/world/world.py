@@ -65,7 +65,7 @@ class SimWorld(SimCluster):
         node.start()
 
     def pause(self, node_id: int) -> None:
-        """Stop executing a node; its sockets stay open."""
+        """Suspend a node. Its sockets stay open."""
         self.nodes[node_id].pause()
 
     def resume(self, node_id: int) -> None:
@@ -73,7 +73,7 @@ class SimWorld(SimCluster):
         self.nodes[node_id].resume()
 
     def isolate(self, a: Party, b: Party | None = None) -> None:
-        """Cut the link between ``a`` and ``b`` in both directions.
+        """Block network traffic between ``a`` and ``b`` in both directions.
 
         If ``b`` is omitted, isolate ``a`` from all other nodes. Clients can still reach it.
         """
@@ -97,7 +97,7 @@ class SimWorld(SimCluster):
         self._impair(a, b, both_ways=not one_way, bytes_per_second=bytes_per_second)
 
     def _ends(self, party: Party) -> tuple[int, ...]:
-        """Return the ids of the machines at one end of a link. ``party`` can refer to a single node, the clients or the whole ZooKeeper
+        """Return the ids of the machines at one end of a network link. ``party`` can be a single node, the clients or the whole ZooKeeper
         ensemble.
         """
         if isinstance(party, int):

@@ -23,11 +23,11 @@ PAUSE_MS: Final = 250.0
 PENDING_MAX: Final = 4
 SESSION_TIMEOUTS_MS: Final = (1_500, 4_000)
 RESENT_WITHIN_MS: Final = 4_000.0
-"""After a broken network link is restored, the data that was waiting on it arrives within this time."""
+"""After a network link is restored, any data that was blocked arrives within this time."""
 
 
 def sim_zookeeper_client(world: ZooKeeperWorld, name: str, *, session_timeout_ms: int) -> tuple[ZooKeeperClient, SimLoop]:
-    """Create a client on a separate machine. It connects immediately and closes at the end of the run."""
+    """Create a client on a separate machine. It connects immediately and closes when the simulation ends."""
     loop, rng = world.client_loop(), world.rng(f"client {name}")
     clock = SimClock(loop, 0)
     dialler = ZooKeeperDialler(NodeLinks(CLIENTS, loop.as_asyncio, clock, rng, tuple), {})
@@ -63,8 +63,8 @@ class RegisterHistory:
 
 
 class SimZooKeeperUser:
-    """A simulated ZooKeeper client that sends a random mix of writes, conditional writes, reads that set a watch, and reads preceded by a
-    sync. Several requests can be in flight at a time.
+    """A simulated ZooKeeper client that sends a random mix of requests: plain and conditional writes, reads that set a watch, and reads
+    preceded by a sync. Several requests can be in flight at a time.
     """
 
     def __init__(self, world: ZooKeeperWorld, name: str, history: RegisterHistory, ensemble: EnsembleInvariants) -> None:

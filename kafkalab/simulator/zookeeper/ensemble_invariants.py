@@ -42,8 +42,8 @@ class EnsembleInvariants:
             sim.on_applied = self._applied
 
     def is_stable_for(self, duration_ms: float) -> bool:
-        """Whether the ZooKeeper ensemble has been stable for ``duration_ms``. Stable means that all servers are serving, no link has a
-        fault, and no node has been paused, stopped or started.
+        """Whether the ZooKeeper ensemble has been stable for ``duration_ms``. Stable means that all servers are serving requests, there are
+        no network faults, and no node has been paused, stopped or started.
         """
         world = self._world
         return (

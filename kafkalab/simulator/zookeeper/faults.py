@@ -1,5 +1,5 @@
-"""Faults specific to ZooKeeper mode. The standard pause, link, clock and disk faults apply to ZooKeeper servers just as they do to other
-nodes.
+"""Faults specific to ZooKeeper mode. The standard faults (process pauses and network, clock and disk faults) apply to ZooKeeper servers
+just as they do to other nodes.
 
 Any number of servers can safely be killed or lose power, because a server syncs all data to disk before acknowledging it.
 """
@@ -40,9 +40,9 @@ session timeout.
 
 
 def plan_zookeeper_faults(rng: Random, *, for_ms: float, kinds: Sequence[str] = ()) -> list[Episode]:
-    """Plan this module's faults for a run, ordered by start time.
+    """Schedule the ZooKeeper faults for a simulation, and return them ordered by start time.
 
-    :param kinds: the kinds to use; by default a random subset.
+    :param kinds: the kinds of fault to inject. Defaults to a random subset.
     """
     chosen = list(kinds) or [kind for kind in ZOOKEEPER_KINDS if rng.random() < 0.6] or ["kill_zookeeper"]
     weights = [ZOOKEEPER_KINDS[kind] * rng.uniform(0.3, 1.0) for kind in chosen]
@@ -141,15 +141,15 @@ class ZooKeeperNemesis(WideNemesis):
     # --- brokers ---------------------------------------------------------------------------------------
 
     def _cut_zookeeper(self, episode: Episode) -> Callable[[], None]:
-        """Isolate a broker or the controller from ZooKeeper only. Clients and other brokers can still reach it."""
+        """Block traffic between ZooKeeper and a broker or the controller. Clients and other brokers can still reach the node."""
         world, rng = self._world, Random(int(episode.amount))
         node_id = (rng.random() < 0.5 and world.active_controller()) or rng.choice(world.broker_ids)
         world.isolate(node_id, ZOOKEEPER)
         return lambda: world.heal(node_id, ZOOKEEPER)
 
     def _depose(self, episode: Episode) -> Callable[[], None] | None:
-        """Depose the controller by deleting ``/controller``, but delay ZooKeeper's notification of the deletion. Request a reassignment
-        during the delay, so that the old controller tries to execute the reassignment after losing its role.
+        """Force a new controller election by deleting ``/controller``, but delay ZooKeeper's notification of the deletion. Request a
+        reassignment during the delay, so that the old controller tries to execute it after losing its role.
         """
         world, rng = self._world, Random(int(episode.amount))
         controller = world.active_controller()

@@ -44,7 +44,7 @@ class ZooKeeperInvariants(Invariants):
         self._elected = -1
         """The node that last wrote ``/controller_epoch``."""
         self._has_marker = False
-        """Whether ``/migration`` exists."""
+        """Whether the ``/migration`` znode exists."""
         self._check_leaders()
 
     def _watch_quorum(self) -> None:

@@ -22,8 +22,8 @@ def zookeeper_settings(rng: Random, config: Mapping[str, str]) -> dict[str, str]
     return {
         SESSION_TIMEOUT: config.get("broker.session.timeout.ms", "9000"),
         "syncLimit": rng.choice(("3", "8")),
-        # A low count causes frequent snapshots, which exercises snapshot transfer. A leader that started from a snapshot must send a full
-        # snapshot to any follower that is behind that point.
+        # A low snapCount causes frequent snapshots, which exercises snapshot transfer. If a leader started from a snapshot, it must send a
+        # full snapshot to any follower that is behind that snapshot.
         "snapCount": rng.choice(("10", "100", "100000")),
         # A low limit forces the controller to split its changes across several ZooKeeper multi() requests.
         "jute.maxbuffer": rng.choice(("2048", "1048575")),

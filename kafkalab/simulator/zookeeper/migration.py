@@ -2,7 +2,7 @@
 :mod:`kafkalab.engine.zookeeper.migration.steps`.
 
 Unlike ``migrate_to_kraft``, the operator does not wait for all partitions to be in sync, because they rarely are while faults are being
-injected. The migration must be safe even without that wait, because a fault could occur right after the wait ends.
+injected. The migration cannot rely on that wait for safety anyway, since a fault could occur right after it.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ PAUSES: Final = 40
 class SimMigration:
     """A migration that starts immediately and runs concurrently with the faults.
 
-    :param rolls_back: whether to roll back after some steps. In half of the runs, a full migration then follows.
+    :param rolls_back: whether to roll back after some steps. In half of the simulations, the rollback is followed by a full migration.
     """
 
     def __init__(
@@ -46,7 +46,7 @@ class SimMigration:
         self._pause_ms = for_ms / PAUSES
         self._script = self._run(rolls_back)
         self.moved_ms = 0.0
-        """When the last step started."""
+        """When the latest migration step started."""
         self.awaited = ""
         """A description of what the migration is waiting for. Empty once the migration has finished."""
         self._poll()

@@ -1,4 +1,5 @@
-"""The audit faults that affect the application itself or its input: crashes, a second instance and unusual records.
+"""The faults that an audit injects into the application itself or its input: crashing the application, starting a second instance, and
+sending unusual records.
 
 To crash the application at an exact point, such as a commit, a fault injection rule first blocks the corresponding request.
 """
@@ -48,7 +49,7 @@ class ApplicationFault:
     tested.
     """
     adds_bad_record: bool = False
-    """Whether the fault adds an invalid record to each input topic. Such a fault runs only if the user requests it."""
+    """Whether the fault adds an invalid record to each input topic. Such a fault is injected only if the user requests it."""
 
 
 # --- crashes ---------------------------------------------------------------------------------------
@@ -78,7 +79,7 @@ def _crash_at_commit(testbed: Testbed, baseline: Run, *, is_applied: bool) -> Sc
 
 
 def _release_plain_fetches(testbed: Testbed) -> None:
-    """Release any held ShareFetch requests that carry no acknowledgments."""
+    """Let any blocked ShareFetch requests proceed if they carry no acknowledgments."""
     for held in testbed.host.held():
         if not any("acknowledgement_batches" in field.path for field in held.fields):
             # Ignore the error if the client has disconnected in the meantime.
@@ -96,8 +97,8 @@ def _crash_during_write(testbed: Testbed, baseline: Run) -> Script:
     while (write := testbed.row_matched_by_rule()) is None:
         yield
     testbed.is_underway = True
-    # While the write is held, give the application time to commit its input offsets. An application that does not wait for acknowledgments
-    # will commit at this point.
+    # While the Produce request is held back, give the application time to commit its input offsets. An application that does not wait for
+    # acknowledgments will commit at this point.
     patience_s = AUTO_COMMIT_WAIT_S if baseline.commit_apis else WRITE_WAIT_S
     yield from wait_until(lambda: has_committed() or testbed.instances.poll() is not None, patience_s)
     yield from _crash(testbed, f"while {describe_request(write)} was in flight")

@@ -83,8 +83,8 @@ class _Auditor:
     def _run_baseline(self) -> Run:
         """Run the application without a fault, and decide when the input records should be written in later runs.
 
-        A job that exits on its own might not wait for input, so all input is written before the job starts. This is not done if the job
-        starts reading at the end of the log, because the job would then miss the input.
+        An application that exits on its own might not wait for input, so all input is written before it starts. The exception is an
+        application that starts reading at the end of the log, because it would miss that input.
         """
         run = self._run(self._setup, NO_FAULT, None)
         if run.status is None or not run.has_connected or not self._setup.finite_feeds:

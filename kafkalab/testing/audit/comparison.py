@@ -13,8 +13,8 @@ from kafkalab.testing.audit.matching import BY_COUNT, Matcher
 EXAMPLES_MAX: Final = 5
 
 Output = Mapping[Matcher, Counter[str | None]]
-"""Summarizes the records in one output topic. Each key is a :class:`Matcher`, which extracts an identifier from a record. Its value counts
-how often each identifier occurs.
+"""Summarizes the records in one output topic. Each key is a :class:`Matcher`, which extracts an identifier from a record. Each value is a
+counter of the identifiers that the matcher extracted.
 """
 
 
@@ -80,14 +80,14 @@ class Reference:
     """The expected records for an audit. These are the records that were the same in both fault-free runs."""
 
     records: RunRecords
-    """The expected records. Output records are compared between runs by matchers, which use the key or the value, for example. Only
-    matchers that gave the same result in both fault-free runs are kept. The most precise matcher comes first.
+    """The expected records. Output records can be matched in several ways, for example by key or by value. A matcher is kept only if it
+    gave the same result both times that the application ran without faults. The most precise matcher comes first.
     """
     doubts: tuple[str, ...] = ()
-    """The reasons why a comparison with these records is inconclusive."""
+    """The reasons why these records cannot be compared reliably."""
 
     def compare(self, actual: RunRecords, added_records: int = 0) -> tuple[Comparison, ...]:
-        """Compare a run's records with the expected records.
+        """Compare the records from an audit run with the expected records.
 
         :param added_records: the number of extra input records that were written as part of the fault. One unexpected output record is
             allowed for each extra input record.
@@ -157,8 +157,8 @@ def _compare_output(topic: str, expected: Output, actual: Output, added_records:
         missing, surplus = wanted - written, written - wanted
         duplicated = Counter({identity: count for identity, count in surplus.items() if identity in wanted})
         unexpected = surplus.total() - duplicated.total()
-        # If unexpected records appear in place of the missing ones, try the next matcher. The field that this matcher compares evidently
-        # varies between runs, for example because it contains an offset or the current minute.
+        # If some records are missing and others are unexpected, try the next matcher. The compared field probably changes each time the
+        # application runs, for example because it contains an offset or the current minute.
         if not missing or unexpected <= added_records:
             break
     explained = min(added_records, duplicated.total()) if matcher == BY_COUNT else 0

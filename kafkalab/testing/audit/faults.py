@@ -20,7 +20,9 @@ from kafkalab.testing.audit.application_faults import APPLICATION_FAULTS, Applic
 from kafkalab.testing.audit.testbed import Script, Testbed, describe_request
 
 OUTAGE_FEED_INTERVAL_S: Final = 1.0
-"""The interval between input writes while brokers restart. Writing more slowly spreads the input records over more of the outage."""
+"""The interval between writes to the input topics while brokers restart. The records are written more slowly so that they cover more of the
+outage.
+"""
 FENCING_WAIT_S: Final = 30.0
 """The maximum time to wait for a killed broker to be fenced. A limit is needed because the broker may also be the only controller, in which
 case it is not fenced until it restarts.
@@ -39,13 +41,15 @@ class Fault:
     name: str
     rule: Rule
     apis: tuple[str, ...]
-    """The APIs whose requests can trigger the fault, in order of preference. The audit skips any API that the application did not use in
-    the fault-free run, and picks the first one that remains.
+    """The APIs whose requests can trigger the fault, in order of preference. The audit picks the first API that the application used when
+    it ran without faults.
     """
     lack: str
     """The message to show if the application uses none of the APIs in ``apis``. It explains why the fault is not applicable."""
     strike: str
-    """A template describing the injected fault, with placeholders for the matched ``request`` and its ``broker``."""
+    """A message template that describes the injected fault. Its placeholders are ``request``, for the request that triggered the fault, and
+    ``broker``.
+    """
     steps: Callable[[ClusterHost, int], Steps] | None = None
     """The actions to perform on the broker while it holds the request that triggered the fault."""
     may_stop: bool = False
@@ -58,8 +62,8 @@ class Fault:
         return replace(self.rule, api=api)
 
     def inject(self, testbed: Testbed, api: str) -> Script:
-        """Inject the fault when the application sends its first request to the given API. Fetch requests do not trigger the fault until the
-        audit has started writing input records.
+        """Inject the fault when the application sends its first request to the given API. Fetch requests are ignored until KafkaLab has
+        started producing the input records.
         """
         while api in api_names_with(ApiRole.READ) and not testbed.is_consuming:
             yield

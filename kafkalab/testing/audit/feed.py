@@ -1,4 +1,4 @@
-"""Produces input records for a consuming application, since each run starts with an empty cluster."""
+"""Produces input records for an application that consumes them. This is needed because each audit run starts with an empty cluster."""
 
 from __future__ import annotations
 

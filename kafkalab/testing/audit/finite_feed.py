@@ -1,5 +1,5 @@
-"""Writes the same numbered input records in every audit run. They are written in three stages, so that the application has input before,
-during and after a fault.
+"""Writes the same numbered input records for every audit test case. They are written in three stages, so that the application has input
+before, during and after a fault.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ WRITE_TIMEOUT_S: Final = 120.0
 """The timeout for writing input records. It must leave enough time for a failover to complete after a broker is killed."""
 
 ExtraRecord = Callable[[Feed], NewRecord]
-"""A function that builds an extra record. A fault uses it to inject that record into an input topic."""
+"""A function that builds an extra record to inject into an input topic as part of a fault."""
 
 
 class Stage(IntEnum):
@@ -40,7 +40,7 @@ class Stage(IntEnum):
 
 
 def numbers_in(feed: Feed, stage: Stage) -> range:
-    """Return the range of record numbers to write as input during the given phase of a run."""
+    """Return the numbers of the input records to write during the given phase of an audit run."""
     return range(math.ceil(feed.size * (stage - 1) / len(Stage)), math.ceil(feed.size * stage / len(Stage)))
 
 

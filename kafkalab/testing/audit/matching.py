@@ -1,4 +1,6 @@
-"""Matches up the output records of two runs. Corresponding records may differ in details such as timestamps or random ids."""
+"""Pairs up the output records from two runs of an application. Corresponding records may differ in details such as timestamps or random
+ids.
+"""
 
 from __future__ import annotations
 
@@ -16,10 +18,12 @@ _MATCH: Final = re.compile(r"(?:([\w.-]+)=)?(count|key|value|(?:key|value|header
 
 
 class Matcher(NamedTuple):
-    """Specifies which part of an output record serves as its identifier. The identifier is used to match records between two runs."""
+    """Specifies which part of an output record identifies it. The identifier is used to match up the records from two runs of the
+    application.
+    """
 
     part: str
-    """``key``, ``value``, ``header`` or ``count``. With ``count``, only the number of records is compared."""
+    """The part of each record to compare: ``key``, ``value`` or ``header``. With ``count``, only the number of records is compared."""
     path: str = ""
     """A header name, or the dotted path of a JSON field."""
 
@@ -27,8 +31,8 @@ class Matcher(NamedTuple):
         return f"{self.part}.{self.path}" if self.path else self.part
 
     def identify(self, record: ListedRecord) -> str | None:
-        """Return a short string that identifies the record. Returns None if the record does not have the selected key, value, header or
-        JSON field.
+        """Return a short string that identifies the record. Returns None if the part used for matching (key, value, header or JSON field)
+        is missing.
         """
         if self.part == "count":
             return ""
@@ -46,7 +50,7 @@ class Matcher(NamedTuple):
 
 BY_COUNT: Final = Matcher("count")
 AUTOMATIC: Final = (Matcher("key"), Matcher("value"), BY_COUNT)
-"""The default matchers for output records, in the order in which they are tried: by key, by value, and finally by count alone."""
+"""The default ways of matching output records to input records. They are tried in order: by key, by value, and finally by count alone."""
 
 
 def parse_matchers(texts: Iterable[str]) -> dict[str, Matcher]:

@@ -26,7 +26,7 @@ class AuditSetup:
     feeds: Sequence[Feed]
     watch_s: float
     """How long an application must be idle before it is considered finished. If the audit does not supply a fixed set of input records,
-    this value is instead the duration of the fault-free baseline run.
+    this is instead how long the application runs without faults to establish a baseline.
     """
     time_limit_s: float
     """The time limit for each phase. The three phases are waiting for the application's first Kafka operation, recovering from a fault, and
@@ -34,7 +34,7 @@ class AuditSetup:
     """
     expectation: Expectation | None = None
     """The delivery guarantee to check. By default (None), the audit checks at-least-once delivery if the application processes a finite set
-    of records. For any other application, it checks only for recovery.
+    of records. Otherwise, it checks only that the application recovers.
     """
     matchers: Mapping[str, Matcher] = field(default_factory=dict)
     output_topics: Sequence[str] = ()
@@ -54,12 +54,12 @@ class AuditSetup:
 
 
 class TrialPlan(NamedTuple):
-    """The plan for a run that follows the baseline run."""
+    """The plan for one test run of the application, after the initial fault-free (baseline) run."""
 
     fault: AnyFault | None
-    """The fault to inject, or None to repeat the fault-free run."""
+    """The fault to inject, or None to run the application again without a fault."""
     api: str
     """The API that triggers a cluster fault. The fault is injected at the application's first request to this API."""
     baseline: Run
     reference: Reference | None = None
-    """The records that the run should read and write, or None if records are not compared."""
+    """The records that the application is expected to read and write, or None if records are not compared."""

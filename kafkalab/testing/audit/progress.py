@@ -25,7 +25,7 @@ class Work(StrEnum):
 
 
 WRITING: Final = frozenset({Work.PRODUCE, Work.COMMIT, Work.TRANSACTION})
-"""The write operations. If one of these fails and the application does not retry it, data is lost."""
+"""The kinds of operation that write data. If such an operation fails and the application does not retry it, data is lost."""
 WORK_OF: Final = {
     **dict.fromkeys(api_names_with(ApiRole.WRITE), Work.PRODUCE),
     **dict.fromkeys(api_names_with(ApiRole.READ), Work.FETCH),
@@ -36,8 +36,8 @@ WORK_OF: Final = {
     "SyncGroup": Work.MEMBERSHIP,
 }
 COMMIT_APIS: Final = ("OffsetCommit", "EndTxn", "ShareAcknowledge", "ShareFetch")
-"""The APIs that commit an application's progress, in order of preference. Crash faults are triggered by the first API in this list that the
-application uses.
+"""The APIs that an application can use to commit its progress, in order of preference. The audit picks the first one that the application
+uses, and crashes the application when it calls that API.
 """
 
 
@@ -86,12 +86,12 @@ class Progress:
         self.struck: Row | None = None
         self.struck_ms = 0.0
         self.resumed_ms: float | None = None
-        """The time at which the interrupted operation first succeeded after the fault. A success counts only if it involves the same group
-        or one of the same partitions.
+        """The time at which the operation that the fault interrupted first succeeded again. Only requests for the same group or for one of
+        the same partitions count.
         """
         self.longest_pause_ms = 0.0
-        """The longest gap in successful operations since the fault was injected. Only operations of the same kind as the interrupted
-        operation are counted.
+        """The longest time between successful operations since the fault was injected. Only the kind of operation that the fault
+        interrupted is considered.
         """
         self._subjects: set[str] = set()
 
@@ -113,8 +113,8 @@ class Progress:
             self.commit_apis.add(row.api)
         if (work := work_done_by(row)) is None:
             return
-        # For an empty fetch, use the arrival time rather than the completion time. The broker holds such a fetch until its maximum wait
-        # time expires.
+        # For a fetch that returned no records, use the arrival time rather than the completion time. The completion time includes the
+        # broker's wait for new records.
         at_ms = row.arrived_ms if row.is_idle else row.ended_ms
         if 0 < self.struck_ms < row.arrived_ms and (self.struck is None or work is WORK_OF[self.struck.api]):
             self.longest_pause_ms = max(self.longest_pause_ms, at_ms - max(self.last_ms.get(work, 0.0), self.struck_ms))

@@ -1,4 +1,4 @@
-"""Updates an audit test case's verdict based on the record comparison and the result of the --verify command."""
+"""Updates the result of an audit test case after its records have been compared and the --verify command has run."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ def check_verification(case: Case) -> Case:
 
 
 def without_records(setup: AuditSetup, baseline: Case) -> tuple[Case, Reference | None]:
-    """Evaluate a fault-free run whose records cannot be compared, because it wrote none or never finished. The result is inconclusive if
-    any command-line option requires a record comparison.
+    """Evaluate the baseline (fault-free) run when there are no records to compare, because the application wrote none or never finished.
+    The result is inconclusive if any command-line option requires a record comparison.
     """
     if baseline.run is not None and baseline.run.records is not None:
         reason = "It had no records to read, and wrote none. Supply input with --feed."
@@ -76,7 +76,7 @@ def check_records(setup: AuditSetup, plan: TrialPlan, case: Case) -> Case:
     # result per input offset, and the two copies have different offsets.
     is_duplicate_expected = plan.fault is DUPLICATE_RECORD and "EndTxn" in plan.baseline.apis
     allows_duplicates = setup.expectation is not Expectation.EXACTLY_ONCE or is_duplicate_expected
-    # Allow some input offsets to remain uncommitted if the output can be checked directly. The application must still commit at least once
+    # If the output can be checked directly, do not require the application to commit every input offset. It must still commit at least once
     # after the fault.
     has_results = reference.records.outputs or setup.verify
     uncommitted_max = {feed.topic: max(0, len(numbers_in(feed, Stage.AFTER_FAULT)) - 1) for feed in setup.feeds if has_results}

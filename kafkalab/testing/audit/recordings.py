@@ -1,4 +1,4 @@
-"""Makes a recording of every run in an audit, and keeps the recordings for test cases that fail."""
+"""Records each run of the application under test, and keeps the recordings for the test cases that fail."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 
 class Recordings:
-    """Manages an audit's recording files. Each run has its own cluster and its own file. If the user has specified a path, all recordings
-    are kept there.
+    """Manages an audit's recording files. Each test run uses a separate cluster and a separate file. If the user has specified a path, all
+    recordings are kept there.
     """
 
     def __init__(self, options: RecordOptions | None) -> None:

@@ -46,7 +46,9 @@ class Report:
 
 
 def case_lines(case: Case, earlier: Sequence[Case]) -> Iterator[str]:
-    """Format the result of an audit test case. Client problems that were already explained for an earlier case are listed by name only."""
+    """Format the result of an audit test case. If the report has already explained a client problem in an earlier test case, only the
+    problem's name is repeated.
+    """
     yield f"{case.name:<21}{_headline(case)}"
     yield f"    {one_line(case.text)}"
     for comparison in case.comparisons:

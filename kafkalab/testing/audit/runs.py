@@ -19,7 +19,7 @@ class Strike:
     text: str
     work: Work
     watched_s: float
-    """The time from the fault to the end of the run."""
+    """The time from fault injection to the end of the audit run."""
     recovery_s: float | None
     """How long the application took to recover, or None if the interrupted operation never succeeded again."""
     missing: frozenset[Work] = frozenset()
@@ -30,13 +30,13 @@ class Strike:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Run:
-    """One run of the application."""
+    """The result of running the audited application once."""
 
     status: int | None
     """The exit status, or None if the audit terminated the application."""
     duration_s: float
     worked_s: float = 0.0
-    """The time from the application's first Kafka operation to the end of the run."""
+    """The time from the application's first Kafka operation to the end of the test case."""
     has_connected: bool = True
     apis: frozenset[str] = frozenset()
     commit_apis: frozenset[str] = frozenset()
@@ -44,7 +44,7 @@ class Run:
     steady_work: frozenset[Work] = frozenset()
     strike: Strike | None = None
     obstacle: str = ""
-    """If the run showed that the fault does not apply to the application, this explains why."""
+    """The reason why the fault does not apply to the application, if the audit run found one."""
     records: RunRecords | None = None
     """The records that the application read and wrote. None if the audit does not compare records, or if the application never stopped
     writing.

@@ -1,4 +1,4 @@
-"""Gives an audit's fault scripts access to the cluster, the application and its input."""
+"""Gives an audit's test cases access to the cluster, the application under test and its input."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ starts.
 
 
 class NotApplicable(Exception):
-    """Raised by a fault script if its fault does not apply to the application. The message explains why."""
+    """Raised by an audit test case if its fault does not apply to the application. The message explains why."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -35,16 +35,16 @@ class Testbed:
     time_limit_s: float
     progress: Progress = field(default_factory=Progress)
     rows: Sequence[Row] = ()
-    """The captured requests. First come the requests that have completed since the fault script last yielded, and then those that are still
-    in progress.
+    """The captured requests that have completed since the test case's generator last yielded, followed by the requests that are still in
+    progress.
     """
     is_consuming: bool = False
-    """Whether the application is ready for input records. To have a rule in place before the first record is written, a fault script can
-    add the rule as soon as this becomes true.
+    """Whether the application is ready for input records. A test case that adds a fault rule as soon as this becomes true has the rule in
+    place before the first record is written.
     """
     is_underway: bool = False
-    """Whether the fault script is no longer waiting for a request to trigger the fault. From then on, the script must enforce its own
-    timeouts.
+    """True once the code that injects the fault has stopped waiting for a request to trigger it. From then on, that code must enforce its
+    own timeouts.
     """
     description: str = ""
     """A description of the injected fault. Empty until the fault has been triggered."""
@@ -56,8 +56,8 @@ class Testbed:
     def trigger(self, description: str, row: Row | None = None, at_ms: float | None = None, interval_s: float = ROUND_INTERVAL_S) -> None:
         """Record that the fault has been triggered, and continue writing input records.
 
-        :param row: the request that the fault interrupted. The application is considered recovered when it repeats that operation
-            successfully. If ``row`` is None, any successful operation counts as recovery.
+        :param row: the request that the fault interrupted. The application has recovered once it repeats that operation successfully. If
+            ``row`` is None, any successful operation is enough.
         :param interval_s: the pause between input writes during the fault.
         """
         self.description, self.is_underway = description, True

@@ -1,4 +1,4 @@
-"""Collects the records that an application reads and writes during one run."""
+"""Collects the records that an application reads and writes during one audit test case."""
 
 from __future__ import annotations
 

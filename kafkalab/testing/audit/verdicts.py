@@ -1,4 +1,4 @@
-"""Evaluates whether an application works without a fault, and whether it recovers from a fault."""
+"""Evaluates whether an application works under normal conditions, and whether it recovers from an injected fault."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from kafkalab.testing.audit.progress import WRITING, Work
 from kafkalab.testing.audit.runs import Run, Strike
 
 EARLY_EXIT_FRACTION: Final = 0.8
-"""The threshold for an early exit, as a fraction of the baseline (fault-free) run's duration. If the application exits sooner than this,
-the exit is attributed to the fault. The threshold applies only if the application was still running at the end of the baseline run.
+"""The threshold for an early exit, as a fraction of the time that the fault-free run took. If the application exits sooner, the fault is
+assumed to be the cause. The threshold applies only if the application was still running at the end of the fault-free run.
 """
 
 
@@ -42,14 +42,14 @@ class Case:
     verdict: AuditVerdict
     text: str
     run: Run | None = None
-    """None if the application was not run for this case."""
+    """The result of running the application, or None if it was not run for this test case."""
     comparisons: tuple[Comparison, ...] = ()
     recording: Path | None = None
     rerun: str = ""
     """The command line for rerunning a failed test case."""
 
     def amended(self, verdict: AuditVerdict, reason: str) -> Case:
-        """Return the case with a new verdict. The reason is appended to the case's text."""
+        """Return a copy of this test case with a new verdict, and with ``reason`` appended to its text."""
         return replace(self, verdict=verdict, text=f"{self.text} {reason}")
 
     @property
@@ -81,7 +81,7 @@ class Case:
 
 
 def judge_baseline(run: Run) -> Case:
-    """Evaluate whether the application works without a fault."""
+    """Evaluate whether the application works when no fault is injected."""
     ending = f"was still running after {run.duration_s:.1f} s" if run.status is None else _describe_exit(run)
     if not run.has_connected:
         text = (

@@ -1,4 +1,6 @@
-"""Drives one audit run. It injects the fault, schedules the input records, and decides when there is enough evidence for a verdict."""
+"""Controls one run of the application being audited. This module injects the fault, schedules the input records, and decides when the run
+can be evaluated.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +51,7 @@ class Watch:
         self._missing_at_extension = math.inf
 
     def run(self) -> Run:
-        """Run the application until it exits or the verdict is known."""
+        """Run the application until it exits or the test case's outcome is known."""
         self._prepare()
         instances = self._testbed.instances
         instances.start()
@@ -61,7 +63,7 @@ class Watch:
                 self._advance(sync=has_exited)
             except NotApplicable as obstacle:
                 return self._result(None, str(obstacle))
-            # Check again, because the fault script may have restarted the instance that exited.
+            # Check again, because the code that injects the fault may have restarted the instance that exited.
             if has_exited and (status := instances.poll()) is not None:
                 return self._result(status)
             if self._is_finished():
@@ -130,14 +132,14 @@ class Watch:
         elif not feed.released:
             feed.release(Stage.BEFORE_FAULT)
         elif feed.released < len(Stage) and not self._testbed.is_underway and now_ms() >= self._fed_ms + self._watch_ms:
-            # Feed more input, because the application may need it to reach the request that triggers the fault.
+            # Produce more input records. Without them, the application may never send the request that triggers the fault.
             feed.release(Stage(feed.released + 1))
 
     # --- deciding when to stop -------------------------------------------------------------------
 
     def _is_finished(self) -> bool:
-        """Whether the run can end without waiting for the application to exit. The run can end once there is enough evidence for a verdict,
-        or when the time limit expires.
+        """Whether this audit run can end before the application exits. It can end once the result is clear or the time limit has
+        expired.
         """
         if self._plan is None:
             return self._is_baseline_finished()
@@ -147,8 +149,8 @@ class Watch:
             return not self._testbed.is_underway and now_ms() >= self._started_ms + allowed_ms
         if now_ms() >= max(self._settled_ms, self._fed_ms, self._extended_ms) + allowed_ms and not self._extend_if_catching_up():
             return True
-        # If the application exited on its own in the baseline run, wait for it to exit in this run too. Do not wait if the fault disrupts
-        # the application itself. A job that expects a fixed number of records may never exit if it is restarted partway through.
+        # If the application exited on its own in the fault-free run, wait for it to exit in this run too. The exception is a fault that
+        # targets the application itself, because a job that expects a fixed number of records may never exit after a restart.
         if baseline.status is not None and not (isinstance(self._fault, ApplicationFault) and self._feed.partitions):
             return False
         if self._fault is not None and self._progress.resumed_ms is None:
@@ -187,8 +189,8 @@ class Watch:
         checked = {comparison.action for comparison in comparisons}
         incomplete = {comparison.action for comparison in comparisons if comparison.missing}
         if not incomplete:
-            # The --verify command checks work that the application does outside Kafka. The audit cannot observe that work, and the work may
-            # continue after the last Kafka request. Wait until the application has been idle for a while.
+            # The --verify command checks the application's side effects outside Kafka. The audit cannot observe them, and they may happen
+            # after the last Kafka request, so wait until the application has been idle for a while.
             return not self._setup.verify or self._idle_ms >= self._watch_ms
         is_input_committed = "committed" in checked - incomplete and not self._tracker.has_open_transaction
         return self._idle_ms >= (self._watch_ms if is_input_committed else self._limit_ms)

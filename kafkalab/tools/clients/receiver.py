@@ -1,4 +1,4 @@
-"""A librdkafka consumer whose topic selection matches the Java consumer's behavior."""
+"""A librdkafka consumer that selects topics in the same way as the Java consumer."""
 
 from __future__ import annotations
 

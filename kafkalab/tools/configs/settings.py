@@ -102,8 +102,8 @@ def _names(client: ToolClient, resource: Resource, wanted: str | None = None) ->
         try:
             configured = configured_names(client, resource)
         except (Unsupported, BrokerError):
-            # We could not find out which groups have configs, because the cluster is too old or the user has no permission on the cluster
-            # resource. Assume that the requested group is one of them.
+            # The groups that have configs cannot be listed, because the cluster is too old or the user has no permission on the cluster
+            # resource. Assume that the requested group has configs.
             configured = [wanted] if wanted else []
         return sorted({*(group.group_id for group in list_groups(client)), *configured})
     return [*map(str, java.hash_order(client.retry(lambda: client.metadata(())).brokers, int)), ""]

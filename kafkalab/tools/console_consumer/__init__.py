@@ -77,7 +77,9 @@ def _start(call: ToolCall) -> tuple[int, int] | None:
 
 
 def accept_older(call: ToolCall, older: Mapping[str, Option]) -> None:
-    """Map deprecated options to their new names. Both console consumers share these warning and error messages."""
+    """Map deprecated options to their new names. The console consumer and the console share consumer both use this function, so they print
+    the same warnings and errors.
+    """
     options.accept_older(
         call,
         {old: option.name for old, option in older.items()},

@@ -16,9 +16,7 @@ if TYPE_CHECKING:
     from kafkalab.tools.dump_log.files import DumpOptions
 
 OWN_PROGRAM: Final = "kafkalab dump-log"
-"""The program name that enables stricter checks. When invoked by this name, the tool treats corrupt files and conflicting options as
-errors.
-"""
+"""When the tool is invoked by this name, it is stricter: it treats corrupt files and conflicting options as errors."""
 _DECODERS: Final = {
     "offsets-decoder": ("offsets", "__consumer_offsets"),
     "transaction-log-decoder": ("transactions", "__transaction_state"),

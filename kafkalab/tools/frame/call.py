@@ -109,7 +109,7 @@ class ToolCall(Arguments):
         return self.fill_variables({**self.command_config, **self.pairs("command-property")})
 
     def fill_variables(self, properties: dict[str, str]) -> dict[str, str]:
-        """Substitute variables in client properties. An unresolved variable is fatal if it is needed for authentication."""
+        """Substitute variables in client properties. Fail if a variable that is needed for authentication cannot be resolved."""
         if not any("${" in value or key.startswith("config.providers") for key, value in properties.items()):
             return properties
         # Imported lazily, because importing the config package loads all config definitions.

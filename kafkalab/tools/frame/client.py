@@ -66,8 +66,8 @@ class ToolClient(KafkaClient):
     """The client that tools use to connect to brokers. Like Kafka's admin client, it retries for a minute. Scripts rely on these retries to
     wait for a cluster to start.
 
-    :param tell: a callback that is told why a request is delayed. It is called after the request has been failing for one second, or when
-        the request is throttled by a quota.
+    :param tell: a callback that receives the reason for a delay. It is called when a request has been failing for one second or is
+        throttled by a quota.
     """
 
     def __init__(self, bootstrap: str, properties: Mapping[str, str], tell: Callable[[str], None]) -> None:

@@ -90,7 +90,7 @@ class Arguments:
                 raise UsageError(f"argument --{name} is required" if self.argparse else f'Missing required argument "[{name}]"')
 
     def forbid(self, used: str, *others: str) -> None:
-        """Reject the command line if it combines the option named by ``used`` with any of the other options passed to this method."""
+        """Raise a usage error if the option ``used`` is combined with any of the options in ``others``."""
         if self.has(used) and (found := self.which(*others)):
             if self.argparse:
                 raise UsageError(f"argument --{found[0]}: not allowed with argument --{used}")

@@ -21,7 +21,7 @@ _RETIRED: Final = {
     "whitelist": "Kafka 4 has replaced --whitelist with --include.",
     "new-consumer": "Kafka 2 has removed --new-consumer; leave it out.",
 }
-"""The hints to print for unsupported options that still appear in old tutorials."""
+"""Hints to print when the user passes an unsupported option from an old tutorial."""
 
 
 def parse(tool: ToolCommand, words: Sequence[str], arguments: Arguments) -> ToolCommand:

@@ -80,7 +80,7 @@ class Terminal:
             self._written_at, self._is_line_open = time.monotonic(), not (end or text).endswith("\n")
 
     def read_line(self) -> str:
-        """Read a line from stdin, with the progress line suppressed."""
+        """Read a line from stdin, hiding the progress indicator while waiting."""
         with self._lock:
             sys.stdout.flush()
             line = sys.stdin.readline()

@@ -1,4 +1,4 @@
-"""Determines which partitions to reset and their new offsets, based on the ``--reset-offsets`` options (KIP-122)."""
+"""Determines which partitions to reset, and to which offsets, from the ``--reset-offsets`` options (KIP-122)."""
 
 from __future__ import annotations
 

@@ -199,7 +199,7 @@ class GroupTool(ABC):
             self.call.print(printed_name(listing.group_id), {"group": listing.group_id, "type": listing.type, "state": listing.state})
 
     def explain(self, group: str, failure: ClientError) -> ToolError:
-        """Convert a failed group request to an error that explains the cause."""
+        """Convert the exception from a failed group request to a :class:`ToolError`, with a hint about the cause."""
         error = as_tool_error(failure)
         if error.error is Errors.GROUP_ID_NOT_FOUND:
             error.hint = self.absence_hint(group)
@@ -221,7 +221,7 @@ class GroupTool(ABC):
         return None
 
     def deletion_error(self, group: str) -> ToolError | None:
-        """Return the error that prevents a group from being deleted, if that error can be detected without sending DeleteGroups."""
+        """Check whether a group can be deleted, as far as possible without sending DeleteGroups. Return the error if it cannot."""
         return None
 
     def delete(self) -> list[str]:

@@ -77,7 +77,7 @@ class JsonValue(NamedTuple):
         return self._as(str)
 
     def number(self, bits: int = 32) -> int:
-        """This value as a signed integer."""
+        """Return this JSON value as a signed integer."""
         if (number := self._as(int)).bit_length() >= bits:
             raise self.error(f"The number does not fit into {bits} bits")
         return number

@@ -32,7 +32,7 @@ class PlanFile(NamedTuple):
 
     @property
     def brokers(self) -> set[int]:
-        """All brokers in the plan."""
+        """All brokers in the reassignment plan."""
         return {broker for replicas in self.replicas.values() for broker in replicas}
 
     def data(self) -> dict[str, object]:

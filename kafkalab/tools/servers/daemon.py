@@ -33,7 +33,7 @@ def output_file(node_id: int, stem: str = "kafkaServer") -> Path:
 
 
 def start_daemon(words: Sequence[str], output: Path, started: str, what: str = "node") -> str:
-    """Run ``kafkalab`` with the given arguments. Wait for an output line that has the prefix given in ``started``, and return that line.
+    """Run ``kafkalab`` with the given arguments. Wait until it prints a line that begins with the ``started`` string, and return that line.
 
     :raises ToolError: if the process exits during startup. The message includes the last line of its output.
     """

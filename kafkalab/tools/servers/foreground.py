@@ -80,8 +80,8 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
 
 
 def warn_of_settings(spec: NodeSpec) -> None:
-    """Warn about configs that have no effect and about listeners that other machines can reach. The cluster host logs the same warnings at
-    startup.
+    """Warn about configs that have no effect and about listeners that other machines can reach. :class:`ClusterHost` logs the same warnings
+    at startup.
     """
     if spec.is_zookeeper:
         if warning := warning_of_reach(ClusterPlan("", (_plan_of(spec),))):

@@ -31,7 +31,9 @@ this file exists.
 
 
 class StopRequest(StrEnum):
-    """The kinds of stop request, in order of precedence. Each value is a file name, and creating that file makes the request."""
+    """The kinds of stop request, in order of precedence. Each value is the name of the file to create in order to request that kind of
+    stop.
+    """
 
     KILL = "kill"
     WITH_QUORUM = "stop-with-quorum"

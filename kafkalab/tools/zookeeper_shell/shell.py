@@ -17,7 +17,7 @@ from kafkalab.tools.zookeeper_shell.znode_commands import ZNODE_COMMANDS, as_byt
 NOT_FOUND_STATUS: Final = 127
 HISTORY_SHOWN: Final = 11
 _WORD: Final = re.compile(r""""([^"]*)"|'([^']*)'|(\S+)""")
-"""Quotes are recognized only at the start of a word, so JSON without spaces needs no quoting."""
+"""Matches one shell argument. Quotes are recognized only at the start of an argument, so JSON without spaces needs no quoting."""
 _USAGES: Final = {
     "addauth": "scheme auth",
     "close": "",

@@ -70,7 +70,7 @@ def party(node_id: int) -> Party:
 
 
 def link_of(asked: Call | Several) -> Link:
-    """Return a UI link to the resource that a command affects. The resource is derived from the command's arguments."""
+    """Return a :class:`Link` to the resource that a command affects, based on the command's arguments."""
     if isinstance(asked, Several):
         return link_of(asked.calls[0])
     values = asked.values

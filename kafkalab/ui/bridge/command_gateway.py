@@ -67,10 +67,10 @@ class Traffic(Protocol):
 
     @property
     def is_running(self) -> bool:
-        """Whether the traffic is running."""
+        """Whether the demo traffic is running."""
 
     def start(self) -> None:
-        """Start the clients."""
+        """Start the demo clients."""
 
     def start_if_unused(self) -> None:
         """Start the demo clients, unless the cluster already has user data."""
@@ -88,15 +88,15 @@ class Traffic(Protocol):
         """Set the producer's ``acks``."""
 
     def status(self) -> WorkloadStatus | None:
-        """Return the demo traffic's state and counters."""
+        """Return the state and counters of the demo traffic generator."""
 
 
 @dataclass(frozen=True, slots=True)
 class SubmittedCommand:
-    """A command that was submitted to the gateway. Each result refers back to its submitted command."""
+    """A command that was submitted for execution. The command's result holds a reference to this object."""
 
     number: int
-    name: str  # a cluster command, "start_cluster", or a demo traffic command
+    name: str  # the name of a cluster command or demo workload command, or "start_cluster"
     link: Link
     text: str  # display text, such as "Kill broker 2"
     asked: Call | Several | None = None
@@ -137,7 +137,7 @@ class CommandResult:
 class CommandGateway(QObject):
     """Runs cluster commands asynchronously. Each command method returns immediately, and the ``finished`` signal delivers the result."""
 
-    started = Signal(object)  # SubmittedCommand
+    started = Signal(object)  # emits a SubmittedCommand
     finished = Signal(object)  # CommandResult
     busy_changed = Signal(int)  # the number of commands in progress
 
@@ -254,7 +254,7 @@ class CommandGateway(QObject):
         return self._traffic is not None and self._traffic.is_running
 
     def workload_status(self) -> WorkloadStatus | None:
-        """The status of the demo traffic, or None before its first start."""
+        """The status of the demo workload, or None if it has never been started."""
         return None if self._traffic is None else self._traffic.status()
 
     def _ensure_traffic(self) -> Traffic:

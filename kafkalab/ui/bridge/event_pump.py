@@ -20,8 +20,8 @@ from kafkalab.ui.model.rewind.history import ModelHistory
 
 EVENTS_PER_FRAME_MAX: Final = 500
 PUMP_INTERVAL_MS: Final = 33
-"""The interval between telemetry polls, which gives about 30 polls per second. This keeps the display within 100 ms of the cluster's state,
-with time to spare for a slow frame.
+"""The interval between telemetry polls (about 30 polls per second). At this rate, the display lags the cluster by no more than 100 ms, with
+time to spare for a slow frame.
 """
 IDLE_INTERVAL_MS: Final = int(SAMPLE_INTERVAL_MS)
 """How often to poll for telemetry when no events are arriving. At such times, polling only keeps the displayed rates up to date."""
@@ -40,7 +40,7 @@ class HubReader(Protocol):
     """The telemetry source, implemented by ``engine.telemetry.hub.Reader``."""
 
     def drain(self, events_max: int = ..., /) -> tuple[list[Event], Mapping[LevelKey, Level | None], int]:
-        """Return the new events, the changed gauges, and the number of dropped events."""
+        """Return the new events, the state updates, and the number of dropped events."""
 
     def wait_changed(self, timeout_s: float, /) -> bool:
         """Wait until new telemetry is available. Return False on timeout."""
@@ -124,8 +124,8 @@ class EventPump(QObject):
             self._timer.setInterval(max(PUMP_INTERVAL_MS, rest_ms))
 
     def _on_telemetry(self) -> None:
-        # Polling on every notification would freeze the app. Notifications pile up during a slow poll, and each one would trigger another
-        # poll, during which even more would arrive.
+        # Do not poll on every notification, because that would freeze the app. Notifications pile up during a slow poll. If each one
+        # triggered another poll, the backlog would keep growing.
         if self.is_running and self._quiet >= IDLE_AFTER and time.monotonic() >= self._rest_until_s:
             self.pump_once()
 

@@ -40,7 +40,7 @@ class FaultUndo(QObject):
         gateway.finished.connect(self._finished)
 
     def _started(self, command: SubmittedCommand) -> None:
-        # Skip commands that were issued by the undo stack. They are identified by their result callback, which the undo stack always sets.
+        # Skip undo and redo commands. They can be recognized because they always have a result callback.
         if command.asked is not None and command.on_result is None:
             calls = command.asked.calls if isinstance(command.asked, Several) else [command.asked]
             self._ways_back[command.number] = [back for step in calls for back in _undo_calls(step, self._cluster)]
@@ -74,8 +74,8 @@ def _link_undo_calls(name: str, ends: list[int], cluster: ClusterModel) -> Itera
     if name in _IMPAIRMENTS:
         yield call(name, *map(party, ends), 0)
     elif name != "heal":
-        # To undo a network partition, heal each of its links. Skip links that were already down before this command. Healing such a link
-        # even briefly would deliver its buffered data.
+        # To undo a network partition, restore each link that it blocked. Skip links that were already down before this command. Restoring
+        # such a link even briefly would deliver its buffered data.
         for other in ends[1:] or [node_id for node_id in cluster.nodes if node_id != ends[0]]:
             before = cluster.faults.between(ends[0], other)
             if before is None or not (before.is_cut and before.is_alike):

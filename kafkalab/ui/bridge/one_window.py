@@ -1,4 +1,4 @@
-"""If a second app instance is started on the same data directory, brings the first instance's window to the front.
+"""Brings the running app's window to the front when a second instance is started with the same data directory.
 
 The first instance listens on a local socket whose name is derived from the directory path. Other instances check the directory lock, not
 this socket, to find out whether the directory is in use.

@@ -13,8 +13,8 @@ from kafkalab.ui.model.rewind.history import ModelHistory, Replay
 SPEEDS: Final = (1 / 20, 1 / 10, 1 / 4, 1 / 2, 1.0, 2.0, 4.0)
 FRAME_MS: Final = 33
 STRIDE_MAX_S: Final = 0.2
-"""The maximum amount of real time that one playback step can catch up on. On a busy machine, playback therefore slows down instead of
-jumping ahead in ever larger steps.
+"""The maximum amount of elapsed real time that is applied in one playback step. With this limit, playback slows down on a busy machine
+instead of jumping ahead in ever larger steps.
 """
 
 
@@ -24,7 +24,7 @@ class Player(QObject):
     played = Signal(object)
     """Emits a ``ChangeSet`` that describes changes to the displayed model. Routine updates to the live model do not emit this signal."""
     jumped = Signal()
-    """Emitted after seeking or returning to the live view."""
+    """Emitted after the player seeks or returns to the live view."""
     pace_changed = Signal()
 
     def __init__(self, live: ClusterModel, parent: QObject | None = None, *, has_cluster: bool = True) -> None:

@@ -50,10 +50,10 @@ class Programs(QObject):
     """
 
     changed = Signal()
-    """Emitted after each command to a built-in client, and periodically while any built-in client is running."""
-    topic_refused = Signal(object)  # CommandResult
+    """Emitted each time a command is sent to a built-in client, and periodically while any built-in client is running."""
+    topic_refused = Signal(object)  # emits a CommandResult
     _commanded = Signal()
-    _chosen = Signal(object)  # ClientProgram
+    _chosen = Signal(object)  # emits a ClientProgram
 
     def __init__(self, cluster: ClusterModel, gateway: CommandGateway, parent: QObject | None = None) -> None:
         super().__init__(parent)
@@ -76,9 +76,7 @@ class Programs(QObject):
         return self.roster.all
 
     def why_not_start(self, added: int = 0) -> str:
-        """Return the reason built-in clients cannot be started, or an empty string if they can. ``added`` is the number of new clients that
-        would be added.
-        """
+        """Explain why built-in clients cannot be started, or return an empty string if they can. ``added`` is the number of new clients."""
         if len(self.all) + added > PROGRAMS_MAX:
             return tr_message(TOO_MANY)
         # Read-only mode also blocks consumers, because they change the cluster by joining a group and committing offsets.

@@ -53,7 +53,9 @@ class RecordingFeed(QObject):
                     break
             else:
                 self.stop()
-        except Exception:  # The file is untrusted. The reader validates field types, but does not check that the data is consistent.
+        # Any error is possible, because the file is untrusted. The reader validates field types, but does not check that the data is
+        # consistent.
+        except Exception:
             _log.debug("invalid frame in the recording", exc_info=True)
             self.is_damaged = True
             self.stop()

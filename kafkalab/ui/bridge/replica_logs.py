@@ -1,5 +1,5 @@
-"""Provides access to the logs of individual replicas. These logs are not available through a Kafka client, so the cluster must be running
-and hosted by KafkaLab.
+"""Provides access to the logs of individual replicas. A Kafka client cannot read these logs, so this works only for a running cluster that
+KafkaLab hosts.
 """
 
 from __future__ import annotations

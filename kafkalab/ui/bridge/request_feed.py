@@ -24,11 +24,11 @@ __all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot", "read_rows", "all_reques
 PAUSE_MS: Final = 150
 PAUSE_MAX_MS: Final = 1_000
 PAUSE_PER_WORK: Final = 3
-"""The length of the pause after each request list update, as a multiple of the CPU time that the update took. Under load, the pauses limit
-CPU usage to a quarter of a core.
+"""After each update of the request list, pause for this multiple of the CPU time that the update took. Under load, this limits CPU usage to
+a quarter of a core.
 """
 RELEASE_AFTER_MS: Final = 60_000
-"""How long the UI keeps its copy of the captured requests after the last request list is hidden."""
+"""Once no request list is visible, the UI waits this long before discarding its copy of the captured requests."""
 CHUNKS_PER_STEP: Final = 32
 PREPARED_ROWS: Final = 40
 
@@ -52,7 +52,7 @@ class Snapshot(NamedTuple):
     """A snapshot of the captured requests. Its lists are never modified."""
 
     rows: list[Row]
-    """The captured requests that match the filter of the displayed request list."""
+    """The captured requests that match the current filter."""
     all_rows: list[Row]
     ring_id: int = 0
     """Identifies the request capture buffer. The id changes when the buffer is cleared."""
@@ -69,7 +69,7 @@ class RequestFeed(QObject):
         each type is slow to decode.
     """
 
-    advanced = Signal(object)  # Snapshot
+    advanced = Signal(object)  # emits a Snapshot
     progressed = Signal(float)  # the fraction of rows filtered so far
     failed = Signal(object)  # Exception
 

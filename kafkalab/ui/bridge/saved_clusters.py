@@ -70,7 +70,7 @@ class Switch:
     stopped.
     """
     complaint: str = ""
-    """An error message to display in the window that opens after the cluster switch."""
+    """An error message to display in the new window after switching clusters."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,10 +89,10 @@ class Listed:
 
 
 class Switcher(QObject):
-    """Holds the library of saved clusters, and tracks which cluster is open."""
+    """Holds the saved clusters, and tracks which one is open."""
 
-    switch_asked = Signal(object)  # Switch
-    window_asked = Signal(object)  # SavedCluster
+    switch_asked = Signal(object)  # emits a Switch object
+    window_asked = Signal(object)  # emits a SavedCluster object
     renamed = Signal()
 
     def __init__(self, library: Library, current: SavedCluster) -> None:
@@ -114,8 +114,8 @@ class Switcher(QObject):
             self.switch_asked.emit(switch)
 
     def listing(self) -> tuple[list[Listed], list[str]]:
-        """Return two lists. The first holds the saved clusters and running labs. The second holds an error message for each entry that
-        could not be read. Do not call this from the Qt thread.
+        """Return two lists: the saved clusters and running ``Lab`` instances, and an error message for each entry that could not be read.
+        Do not call this from the Qt thread.
         """
         entries, problems = self.library.read()
         own = set(self.own_addresses())
@@ -130,7 +130,7 @@ class Switcher(QObject):
         if is_lab(entry):
             lab = lab_at(entry.address)
             problem = tr("This cluster's process has exited.") if lab is None else why_incompatible(lab)
-            # Compare the timestamps too. A ``Lab`` that was restarted on the same ports is a new instance, so it does not count as open.
+            # Compare the timestamps too. If a ``Lab`` was restarted on the same ports, it is not the instance that the app has open.
             return Listed(entry, is_open and entry.opened_ms == self.current.opened_ms, problem=problem)
         if options is None or folder is None:
             return Listed(entry, is_open)

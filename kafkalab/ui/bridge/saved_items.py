@@ -143,7 +143,7 @@ def _changed(items: Mapping[str, object], changes: Mapping[str, object]) -> dict
 
 
 def encoded_layout(state: QByteArray) -> str:
-    """Encode a dock layout as a saved item."""
+    """Encode a dock layout as a string, so that it can be saved."""
     return bytes(state.toBase64().data()).decode()
 
 

@@ -100,7 +100,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
     ]
     if node.is_zookeeper:
         shown.more_title, shown.more = "", []
-    # List injected faults first, because they explain the other values.
+    # List injected faults first, because they help explain the values listed after them.
     shown.facts[:0] = fault_facts(model, node)
     shown.actions = [
         ("node.kill", tr("Kill")),

@@ -31,7 +31,7 @@ def inspect_ensemble(model: ClusterModel) -> Inspection:
 
 
 def controller_fact(model: ClusterModel) -> Fact:
-    """Return the row for the active controller, in either KRaft or ZooKeeper mode."""
+    """Return the inspector row that shows the active controller, in either KRaft or ZooKeeper mode."""
     node_id, is_broker = model.controller_id, model.is_zookeeper_mode
     # The epoch may be unknown, because a Kafka client cannot query the controller epoch in ZooKeeper mode.
     epoch = model.ensemble.controller_epoch if is_broker else model.quorum.epoch

@@ -26,7 +26,7 @@ from kafkalab.ui.theme.formats import UNKNOWN, and_list, format_count
 
 
 def inspect(model: ClusterModel, link: Link | None, now_ms: float) -> Inspection | None:
-    """Build the inspector content for the item that a link points to. Returns None if the item does not exist."""
+    """Build the inspector content for the entity that a :class:`Link` refers to. Returns None if the entity does not exist."""
     if link is None:
         return None
     match link.kind:

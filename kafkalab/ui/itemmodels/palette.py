@@ -38,8 +38,8 @@ def _with_glossary_entries(query: str, matches: list[PaletteEntry], entries: Seq
     """Add the glossary entries that contain the query to the search results. They rank below any commands and cluster resources that also
     contain the query.
 
-    If the query exactly matches a glossary term, the glossary entry ranks above all results except those that start with the query. For
-    example, typing ``broker`` lists an actual broker first, but typing ``commit`` lists the glossary entry first.
+    If the query is exactly a glossary term, only results that start with the query rank above the glossary entry. For example, typing
+    ``broker`` lists an actual broker first, but typing ``commit`` lists the glossary entry first.
     """
     typed = " ".join(query.casefold().split())
     fits = [

@@ -19,8 +19,8 @@ _PREFIX: Final = "org.apache.kafka."
 def show_metrics(shown: Inspection, connections: Iterable[Connection]) -> None:
     """Add the latest metrics that clients pushed over the given connections.
 
-    A client pushes its metrics to one broker at a time. Metrics from different client instances cannot be combined. If there are several
-    instances, the inspector therefore omits the metrics and links to each instance's connection.
+    A client pushes its metrics to one broker at a time. Metrics from different client instances cannot be combined, so if there are several
+    instances, the inspector shows a link to each one's connection instead.
     """
     latest: dict[str, tuple[PushedMetrics, Connection]] = {}
     for connection in connections:

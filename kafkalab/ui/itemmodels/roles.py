@@ -12,7 +12,7 @@ NO_PARENT: Final = QModelIndex()
 LinkRole: Final = int(Qt.ItemDataRole.UserRole) + 10
 """The ``Link`` to the row's entity."""
 ToneRole: Final = int(Qt.ItemDataRole.UserRole) + 11
-"""The ``Tone`` in which the text is drawn."""
+"""The text color, as a ``Tone`` value."""
 MonoRole: Final = int(Qt.ItemDataRole.UserRole) + 12
 """Whether the cell holds numbers, which are drawn in the monospaced font."""
 GlyphRole: Final = int(Qt.ItemDataRole.UserRole) + 13
@@ -20,7 +20,7 @@ GlyphRole: Final = int(Qt.ItemDataRole.UserRole) + 13
 ColourRole: Final = int(Qt.ItemDataRole.UserRole) + 14
 """The topic's color index. The color is drawn as a small square before the text."""
 NameRole: Final = int(Qt.ItemDataRole.UserRole) + 16
-"""Whether the text is a name, which is elided in the middle."""
+"""Whether the text is a name. Names that do not fit are elided in the middle."""
 RemarkRole: Final = int(Qt.ItemDataRole.UserRole) + 17
 """Secondary text that follows the name in a cell, such as a status. If space is limited, this text is dropped before the name is
 shortened.

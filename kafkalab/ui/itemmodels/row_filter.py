@@ -93,7 +93,8 @@ def parse_filter(text: str, headers: Sequence[str]) -> list[Term]:
             if sign in _COMPARISONS:
                 known = ", ".join(filter(None, names))
                 raise RowFilterError(tr("Unknown column “{name}”. Use one of: {columns}").format(name=name, columns=known))
-            # Treat the term as plain text, because addresses and configs also contain characters such as ":" and "=".
+            # The search term does not name a column, so treat it as plain text. Characters such as ":" and "=" also occur in addresses and
+            # configs.
             if word := f"{name or ''}{sign or ''}{value}":
                 terms.append(Term(-1, ":", word, is_negated))
         elif value or found["quoted"] is not None:

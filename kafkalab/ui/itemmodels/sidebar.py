@@ -116,7 +116,7 @@ class SidebarModel(QAbstractItemModel):
         return self._item(index).face.key
 
     def links_under(self, index: Index) -> Iterator[Link]:
-        """Yield the links of all rows nested under a folder row or an application row, at any depth. Partition rows are omitted."""
+        """Yield the :class:`Link` of every row nested under a folder or an application, at any depth. Partition rows are omitted."""
         key = self._item(index).face.key
         if isinstance(key, Folder) or key.kind is LinkKind.APPLICATION:
             for child in self._item(index).children:
@@ -151,7 +151,7 @@ class SidebarModel(QAbstractItemModel):
             self._sync_applications()
 
     def tick(self, now_ms: float) -> None:
-        """Update the time-dependent values: lag, the status text on fixed rows, and node downtime."""
+        """Update the values that change over time: consumer lag, node downtime, and the status text of the predefined sidebar entries."""
         topics = sum(not topic.internal for topic in self._cluster.topics.values())
         applications = 0 if self._cluster.attachment else len(self._cluster.applications)
         counts = {self._root.children[TOPICS].face.key: topics, self._root.children[CLIENTS].face.key: applications}

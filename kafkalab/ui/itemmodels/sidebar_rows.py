@@ -45,8 +45,8 @@ class Face:
     starts_expanded: bool = False
 
     def without_prefix(self, prefix: str) -> Face:
-        """Shorten a row inside a folder by removing the name prefix that the folder represents. The row's symbol is removed too, because
-        the indentation leaves little room.
+        """Shorten the label of a row inside a folder by removing the prefix that the folder already shows. The row's icon is removed too,
+        because the indentation leaves little room.
         """
         return replace(self, text=self.text.removeprefix(prefix), hidden_prefix=prefix, glyph="") if prefix else self
 
@@ -105,8 +105,8 @@ def application_rows(cluster: ClusterModel, matches: Callable[[str], bool]) -> l
         application = applications[name]
         if name in groups or any(map(matches, (name, *application.client_ids))):
             rows.append(Row(application_face(cluster, application), _folded(application.link, groups.get(name, {}))))
-    # List standalone groups first. The group symbol shifts the name to the right, so a group listed after an application would appear to be
-    # nested under that application.
+    # List the groups that have no application first. A group's icon indents its name, so a group listed after an application would appear
+    # to be nested under it.
     return _folded(LinkKind.GROUP, groups.get("", {})) + rows
 
 
@@ -179,7 +179,7 @@ def _with_faults(cluster: ClusterModel, face: Face, node: Node) -> Face:
     cuts = sum(link.is_cut for link in cluster.faults.of(node.node_id))
     if not cuts or node.is_down:
         return face
-    # When a node is isolated, each of its peers also loses one link. Highlight only the isolated node, not its peers.
+    # Isolating a node also cuts one network link on each of its peers. Highlight only the isolated node, not its peers.
     isolated = 2 * cuts > len(cluster.nodes) - 1
     tone = Tone.WARN if face.tone is Tone.TEXT and isolated else face.tone
     return replace(face, remark=_joined(face.remark, trn("{n} link cut", "{n} links cut", cuts)), tone=tone)

@@ -83,7 +83,7 @@ class TableModel(QAbstractTableModel, Generic[Row]):
         self.rows_replaced.emit()
 
     def place_of(self, link: Link) -> int:
-        """Return the index of the row with this link, or -1 if there is no such row."""
+        """Return the index of the row for the given :class:`Link`, or -1 if there is no such row."""
         return next((place for place, row in enumerate(self._rows) if self._link(row) == link), -1)
 
     def cell(self, index: Index) -> Cell:
@@ -149,8 +149,7 @@ class TableModel(QAbstractTableModel, Generic[Row]):
 
 
 class SortedTable(TableModel[Any]):
-    """A filtered and sorted view of another table model. The sort is stable, so rows with equal values keep their order from the column
-    that the user sorted by previously.
+    """A filtered and sorted view of another table model. The sort is stable, so rows that tie keep their order from the previous sort.
 
     ``QSortFilterProxyModel`` would call into Python for every comparison, which is too slow for a thousand continuously updated rows.
     """

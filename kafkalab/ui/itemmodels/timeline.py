@@ -48,10 +48,10 @@ class TimelineModel(QAbstractTableModel):
         self._cluster = cluster
         self._rows = cluster.timeline
         self._test: RowTest | None = None
-        self._numbers: list[int] = []  # numbers of the rows that pass the filter, ascending
+        self._numbers: list[int] = []  # indexes of the rows that match the filter, in ascending order
         self._count = len(self._rows)
         self.shown_until_ms = inf
-        """While the UI is rewound, rows after this time are grayed out."""
+        """When the user rewinds, rows later than this time are grayed out."""
         self._hides_details = False
 
     @property
@@ -88,7 +88,7 @@ class TimelineModel(QAbstractTableModel):
             self.beginRemoveRows(NO_PARENT, 0, removed - 1)
             self._count -= removed
             self.endRemoveRows()
-        # A row that arrives late is inserted in time order, which shifts the newer rows down. The shifted rows are reported as changed.
+        # A row that arrives late is inserted in time order, which shifts the newer rows down. Notify the view that those rows have changed.
         total = len(self._rows)
         if 0 <= changes.timeline_rewritten_from < self._count:
             self.dataChanged.emit(self.index(changes.timeline_rewritten_from, 0), self.index(self._count - 1, DETAIL))
@@ -112,7 +112,7 @@ class TimelineModel(QAbstractTableModel):
         start = max(0, start)
         if start >= len(self._rows):
             return
-        # Filter the rewritten rows again, because they may have started or stopped matching.
+        # Apply the filter to the updated rows again, because they may have started or stopped matching.
         kept = bisect_left(self._numbers, first_number + start)
         if kept < self._count:
             self.beginRemoveRows(NO_PARENT, kept, self._count - 1)

@@ -26,7 +26,7 @@ from kafkalab.ui.theme.formats import UNKNOWN
 
 
 class AttachedModel(ClusterModel):
-    """A cluster model that receives its updates from ``engine.cluster.attached.poller``."""
+    """A cluster model that receives its updates from :mod:`kafkalab.lab.attached.poller`."""
 
     def __init__(self, attachment: Attachment) -> None:
         super().__init__()

@@ -67,7 +67,7 @@ from kafkalab.ui.model.timeline.zookeeper import EnsembleNarrator
 
 SPARKLINE_POINTS: Final = 60
 FIRST_ELECTIONS_MS: Final = 5_000.0
-"""For this long after startup, a partition without a leader or followers is not treated as a problem. The grace period is needed because
+"""The grace period after startup during which a partition without a leader or followers is not treated as a problem. It is needed because
 the initial leader elections are reported only after the brokers are unfenced.
 """
 
@@ -101,7 +101,7 @@ class ClusterModel:
         self.findings: tuple[Finding, ...] = ()  # sorted with the most urgent first
         self.settings: Final[dict[tuple[str, str, str], ev.SettingChange]] = {}  # changed configs, keyed by (kind, resource, name)
         self.attachment: Attachment | None = None
-        """Set if the app is attached to an external cluster as a client."""
+        """Details of the external cluster that the app is connected to, or None if the cluster is not external."""
         self.health = Health()
         self.notice: Notice | None = None
         self.dropped = 0  # number of events dropped because the telemetry hub's queue was full
@@ -121,8 +121,8 @@ class ClusterModel:
         self._ensemble_tracker = EnsembleTracker(self.ensemble, self._nodes, self.faults, self.failover)
         self._partitions = Partitions(self._nodes, self.faults, self.failover, self._outages, self._groups, self._transactions)
         self._replicas = ReplicaReports(self._partitions, self._nodes, self._transactions)
-        # The following attributes are aliases for collections that the model's components own. The components never replace these
-        # collections.
+        # The following attributes are shortcuts to collections in the model's components. They stay valid because the components never
+        # replace these collections.
         self.nodes: Final = self._nodes.by_id
         self.topics: Final = self._partitions.topics  # keyed by topic name
         self.under_replicated: Final = self._partitions.under_replicated
@@ -146,7 +146,7 @@ class ClusterModel:
         fault_narrator = FaultNarrator(self._timeline, self.failover, self.node_name)
 
         self._is_starting = True  # Set when all brokers are down. Cleared once the brokers have started and leaders have been elected.
-        # The time of the last network fault event. It is saved for use with the updated fault state, which arrives after the event.
+        # The time of the last network fault event. The updated fault state arrives after the event, so the time is kept until then.
         self._links_changed_at_ms = -1.0
         self._sampled_at_ms = -1.0
         self._event_handlers = merge(
@@ -315,7 +315,7 @@ class ClusterModel:
         return self._transactions.held_by(transaction)
 
     def exists(self, link: Link) -> bool:
-        """Whether the link's target exists."""
+        """Whether the entity that ``link`` points to exists."""
         match link.kind:
             case LinkKind.NODE:
                 return link.node_id in self.nodes
@@ -348,7 +348,7 @@ class ClusterModel:
         return tr("node {id}").format(id=node_id) if node is None else node.name
 
     def name_of(self, link: Link) -> str:
-        """The display name of the link's target."""
+        """The display name of the item that a :class:`Link` refers to."""
         if link.kind is LinkKind.NODE:
             return self.node_name(link.node_id)
         if link.kind is LinkKind.LINK:
@@ -389,8 +389,8 @@ class ClusterModel:
     # --- showing another moment ------------------------------------------------------------------
 
     def alias(self) -> ClusterModel:
-        """Create a second model object that shares this model's state. :meth:`share_state_with` can later switch the new object to another
-        model's state, so views never need to replace their reference to it.
+        """Create a second model object that shares this model's state. :meth:`share_state_with` can later point the new object at another
+        model's state, so views can keep using the same object.
         """
         alias = object.__new__(type(self))
         alias.share_state_with(self)

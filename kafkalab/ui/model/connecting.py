@@ -29,10 +29,10 @@ class ConnectionInstructions:
 
     origin: str  # where the clients run
     address: str
-    """The ``bootstrap.servers`` value; empty if these clients cannot connect yet."""
+    """The ``bootstrap.servers`` value; empty if clients in this location cannot connect yet."""
     note: str
     command: str = ""
-    """A copyable command that enables access for these clients."""
+    """A command that the user can copy and run to let these clients connect."""
 
 
 def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, platform: str) -> tuple[ConnectionInstructions, ...]:

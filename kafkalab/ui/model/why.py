@@ -15,14 +15,14 @@ from kafkalab.ui.model.state.ledger import Scope
 
 
 class Moment(NamedTuple):
-    """A query for the reason why a node, partition, group or the quorum was in a particular state at a given time."""
+    """A query that asks why a node, a partition, a group or the quorum was in a particular state at a given time."""
 
     link: Link
     at_ms: float = inf
 
 
 class ErrorOf(NamedTuple):
-    """Asks why a client received an error. The question refers to the error's most recent occurrence."""
+    """A query that asks why a client received an error. It refers to the error's most recent occurrence."""
 
     application: str
     client_id: str
@@ -32,19 +32,21 @@ class ErrorOf(NamedTuple):
 
     @classmethod
     def given(cls, application: str, client_id: str, given: GivenError) -> ErrorOf:
-        """Build the *Why?* question for an error that a client received."""
+        """Build a query that asks why a client received this error."""
         return cls(application, client_id, given.error, given.api, given.subject)
 
 
 class CountOf(NamedTuple):
-    """Asks what caused the most recent increase in a ledger count, such as the number of lost or duplicated records."""
+    """A *Why?* query for the latest increase in one of the ledger's counts, such as the number of lost or duplicated records."""
 
     kind: str
     scope: Scope
 
 
 class EntryOf(NamedTuple):
-    """A query for the cause of a ledger entry, such as a range of lost records. The entry may still grow after the query is created."""
+    """A *Why?* query for a ledger entry, such as a range of lost records. More records may be added to the entry after the query is
+    created.
+    """
 
     kind: str
     topic: str
@@ -55,7 +57,7 @@ class EntryOf(NamedTuple):
 
     @classmethod
     def entry(cls, entry: LedgerEntry) -> EntryOf:
-        """Build the *Why?* question for a ledger entry."""
+        """Build the query that asks the *Why?* feature to explain a ledger entry."""
         return cls(entry.kind, entry.topic, entry.partition, entry.group, entry.start_offset, entry.step)
 
 

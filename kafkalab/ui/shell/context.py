@@ -1,4 +1,4 @@
-"""The API through which features access shared UI state and register pages, tabs, actions and drop handlers."""
+"""The API that UI features use to access shared state and to register pages, tabs, actions and drag-and-drop handlers."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ TOPIC_KINDS: Final = (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA)
 
 @dataclass(frozen=True, slots=True)
 class DropHandler:
-    """An action for a file or directory that is dropped on the window."""
+    """Handles a file or directory that the user drags onto the window."""
 
     text: str
     accepts: Callable[[Path], bool]
@@ -59,11 +59,11 @@ class WindowContext(QObject):
     changed = Signal(object)
     """Emits a ``ChangeSet`` at least once a second. The signal is throttled so that frequently updated text stays readable."""
     frame_changed = Signal(object)
-    """Emits a ``ChangeSet`` for every frame."""
+    """Emits a ``ChangeSet`` on every UI frame."""
     moment_changed = Signal()
     """Emitted when the user jumps to a point in the history or returns to the live view."""
     hiding_changed = Signal()
-    """Emitted when diagnoses are hidden or shown again."""
+    """Emitted when detected problems are hidden or shown again."""
     painted = Signal(float)  # frame time in milliseconds
     installed = Signal()
     """Emitted once all features have been installed."""
@@ -90,12 +90,12 @@ class WindowContext(QObject):
         self.recording_words = ""
         """A description of the recording file."""
         self.hides_diagnoses = False
-        """Whether diagnoses are hidden. True during a mystery lesson, in which the user has to find the cause of a problem."""
+        """Whether diagnostic messages are hidden. True during a mystery lesson, in which the user has to find the cause of a problem."""
         self.gateway = gateway
         self.settings = settings
         """Layout and preferences, which ``--reset-window`` clears."""
         self.saved = settings.open_saved_items()
-        """Saved items that the user created."""
+        """Items that the user has saved, such as custom keyboard shortcuts."""
         self.saved.setParent(self)
         self.questions = Questions()
         self.appearance = Appearance(window, settings)
@@ -145,7 +145,9 @@ class WindowContext(QObject):
         return self.player.is_past
 
     def live_only_message(self) -> str:
-        """The message that a view displays if it supports only live data and the user has rewound. Empty while the UI is live."""
+        """The message to display when the user has rewound to an earlier time and a view supports only live data. Empty while the UI shows
+        live data.
+        """
         if not self.has_cluster:
             return tr("This data is not included in recordings. It requires a running cluster.")
         text = tr("Live data: this tab does not rewind to {time}.")
@@ -169,8 +171,8 @@ class WindowContext(QObject):
         return None if (link := self.selection.link) is None else self.node_of(link)
 
     def node_of(self, link: Link) -> Node | None:
-        """Return the node associated with a link. For a replica, this is the broker that hosts it. For a partition, the quorum or the
-        ensemble, this is the leader.
+        """Return the node for the entity that ``link`` points to. For a replica, this is the broker that hosts it. For a partition, the
+        quorum or the ensemble, this is the leader.
         """
         cluster = self.cluster
         if link.kind is LinkKind.PARTITION and (partition := cluster.partition(link.name, link.partition)) is not None:
@@ -199,7 +201,7 @@ class WindowContext(QObject):
     def add_tab(
         self, page: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
     ) -> Tab:
-        """Add a tab to a page. :meth:`show_link` opens this tab for the link kinds listed in ``shows``."""
+        """Add a tab to a page. :meth:`show_link` opens this tab for the entity types listed in ``shows``."""
 
         def build_content() -> QWidget:
             content = self.adopt(build())
@@ -277,7 +279,7 @@ class WindowContext(QObject):
         return (self.stage.tabs[page][tab] if tab else self.stage.tab_of(page)).content()
 
     def home_of(self, link: Link) -> tuple[str, str]:
-        """Return the (page key, tab key) at which a link's target is displayed. The tab key is empty if no specific tab is needed."""
+        """Return the keys of the page and the tab that display a link's target. The tab key is empty if any tab will do."""
         if link.kind is LinkKind.PLACE:
             return link.name, ""
         return self._tab_of[LinkKind.TOPIC if link.kind in TOPIC_KINDS else link.kind]
@@ -308,7 +310,7 @@ class WindowContext(QObject):
             self.tell(tr("{time} is outside the recording's time range.").format(time=format_clock_second(at_ms)))
 
     def diagnose(self, link: Link) -> Diagnosis | None:
-        """Collect the diagnoses from all features for the entity that a link refers to."""
+        """Collect the problems that each UI feature reports for the entity that ``link`` points to."""
         if self.hides_diagnoses or not self.cluster.exists(link):
             return None
         return combine_diagnoses(*(diagnose(link) for diagnose in self._diagnoses[link.kind]))
@@ -336,7 +338,7 @@ class WindowContext(QObject):
         self.questions.execute(Order(asked, lambda: self.gateway.do(asked)))
 
     def take_notice_action(self, action: NoticeAction) -> None:
-        """Run an action offered by a notice, a diagnosis or a view."""
+        """Run an action that is offered in a notification, a problem report or a view."""
         self.notice_handlers.get(action.action, self.show_link)(action.link if action.subject is None else action.subject)
 
     def ask_why(self, question: Question) -> None:

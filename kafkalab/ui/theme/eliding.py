@@ -36,7 +36,7 @@ def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> 
     number = _NUMBER.search(name)
     if number is None or shown.endswith(number[0]):
         return shown
-    # When space is very tight, the partition number is more useful than the start of the name.
+    # When there is very little space, keep the partition number, which is more useful than the start of the name.
     return metrics.elidedText(name, Qt.TextElideMode.ElideLeft, room)
 
 

@@ -53,7 +53,7 @@ def _font(families: list[str], size_px: int, weight: QFont.Weight) -> QFont:
 
 @cache
 def ui_font(size_px: int = tokens.FONT_UI_PX, *, semibold: bool = False) -> QFont:
-    """The font for text."""
+    """The standard font for UI text."""
     font = _font([UI_FAMILY, SYMBOLS_FAMILY, "sans-serif"], size_px, QFont.Weight.DemiBold if semibold else QFont.Weight.Normal)
     # Use tabular (equal-width) digits, so that text does not shift when a number changes. Check that ``fromString`` exists first, because
     # PySide 6.8.1 cannot create a QFont.Tag.

@@ -1,4 +1,5 @@
-"""Prevents untrusted text, such as names, keys, values and paths, from injecting line breaks, direction changes or mnemonics into the UI.
+"""Prevents untrusted text, such as names, keys, values and paths, from injecting line breaks, bidirectional control characters or keyboard
+mnemonics into the UI.
 
 Models hold the original text, which is what gets copied, exported and sent. The text is sanitized with :func:`visible` only when it is
 displayed. KafkaLab's own labels, delegates and painter do this automatically. For standard Qt widgets, use the functions in this module. In

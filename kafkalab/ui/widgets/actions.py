@@ -34,13 +34,15 @@ class Action:
     Clients).
     """
     bar: str = ""
-    """The menu bar menu in which this action also appears. Set this if ``menu`` names a section of a context menu."""
+    """The top-level menu in which this action also appears. Set this if ``menu`` names a section of a context menu."""
     order: int = ORDER_OF_OTHERS
     """The position in the menu, from 10 to 99. Actions are grouped by tens (10–19, 20–29 and so on), with a separator between groups."""
     submenu: str = ""
     """The title of the menu bar submenu that contains the action. A submenu appears at the position of its first action."""
     on: Collection[str] = ()
-    """The entity kinds and pages that the action applies to. The action appears in the context menu and the ⋯ menu for each of them."""
+    """The pages and the kinds of item (such as topics) that the action applies to. The action appears in their context menus and ⋯
+    menus.
+    """
     shortcut: str | QKeySequence.StandardKey | None = None
     tip: str | Callable[[], str] = ""
     why_not: Callable[[], str] = str

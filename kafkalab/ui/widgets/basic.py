@@ -49,7 +49,7 @@ DOCK_TITLE_HEIGHT = 30
 PRESS_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
 """The keyboard keys that activate a widget in the same way as a click."""
 _HEADINGS = ("page-title", "title", "heading", "strong")
-"""Labels with these roles do not underline glossary terms."""
+"""The ``role`` values that identify heading labels. Glossary terms are not underlined in headings."""
 
 
 class _TermLabel(QLabel):
@@ -280,8 +280,8 @@ class Chooser(QComboBox):
         self.setItemDelegate(TextDelegate(self))
 
     def offer(self, names: Sequence[str], chosen: str) -> None:
-        """Replace the combo box's items, and select ``chosen`` if it is among them. No signal is emitted, because signals are reserved for
-        changes made by the user.
+        """Replace the combo box's items, and select ``chosen`` if it is among them. No signal is emitted, because only user changes should
+        emit signals.
         """
         with QSignalBlocker(self):
             if tuple(names) != self._names:

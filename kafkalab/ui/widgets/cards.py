@@ -22,7 +22,7 @@ def card(*parts: QWidget) -> QFrame:
 
 
 def splitter(orientation: Qt.Orientation, *parts: tuple[QWidget, int]) -> QSplitter:
-    """Create a splitter that arranges cards in the given proportions. The gaps between the cards can be dragged."""
+    """Create a splitter that sizes widgets in the given proportions. The user can drag the gaps between the widgets to resize them."""
     made = QSplitter(orientation, childrenCollapsible=False, handleWidth=GAP)
     made.setStyleSheet("QSplitter::handle { background: transparent; }")
     for widget, share in parts:

@@ -213,7 +213,7 @@ class FormDialog(QDialog):
                 self.setGeometry(area.x(), area.y() + max(0, area.height() - height), self.minimumWidth(), height)
 
     def prefill(self, command: Call) -> None:
-        """Prefill the fields with the arguments of the command in a lesson step. Does nothing if this dialog is for a different command."""
+        """Prefill the fields from a lesson step's command. Does nothing if this dialog is for a different command."""
 
     # --- checking and submitting ---------------------------------------------------------------------
 

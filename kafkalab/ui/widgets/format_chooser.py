@@ -32,8 +32,8 @@ ASK_REGISTRY: Final = "ask-registry"
 class FormatChooser(Chooser):
     """A combo box that shows the saved format of a topic's keys or values. It prompts for a schema if the format needs one.
 
-    If ``for_writing`` is set, the combo box ignores format changes made elsewhere, and saves the selected format only if it uses a schema.
-    Otherwise, writing a single record as hex would switch the whole topic's display to hex.
+    If ``for_writing`` is set, the combo box ignores format changes made elsewhere, and saves only schema-based formats. This way, writing a
+    single record as hex does not switch the whole topic's display to hex.
     """
 
     chosen = Signal()

@@ -108,8 +108,8 @@ class PaintedView(QWidget):
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         self.draw_picture(painter, self.ratio)
         self.draw_overlay(painter)
-        # Invalidate the cached image. Subclasses assume that it reflects the last call to draw_picture, but that call drew to the export
-        # painter instead.
+        # Invalidate the cached image. Subclasses assume that the cache holds the output of the last draw_picture call, but that output went
+        # to the exported file.
         self.invalidate()
 
     def invalidate(self) -> None:
@@ -118,7 +118,7 @@ class PaintedView(QWidget):
         self.update()
 
     def sizeHint(self) -> QSize:
-        """The size for which the views were designed."""
+        """Return the size that the views were designed for."""
         return QSize(927, 605)
 
     # --- for subclasses ------------------------------------------------------------------------
@@ -166,7 +166,7 @@ class PaintedView(QWidget):
             self.draw_overlay(painter)
 
     def _find_again(self) -> None:
-        """Restore hover and keyboard focus after the regions were rebuilt."""
+        """Restore the hover state and keyboard focus after the clickable regions have been rebuilt."""
         hover, focus = self._hover, self._focus
         if hover is not None:
             self._hover = self.regions.at(QPointF(self.mapFromGlobal(QCursor.pos())))
@@ -213,8 +213,8 @@ class PaintedView(QWidget):
             self._choose(region)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
-        """Open the entity that the first click selected. That entity may no longer be under the pointer, because the first click can open
-        the inspector and shift the view.
+        """Open the item that the first click selected. That item may no longer be under the pointer, because the first click can open the
+        inspector and shift the view.
         """
         region, self._pressed = self._pressed or self.regions.at(event.position()), None
         if region is not None and region.action is None:
@@ -266,7 +266,9 @@ class PaintedView(QWidget):
         self.update()
 
     def _act(self, action: NoticeAction) -> None:
-        """Run a link's action. By default, the action is forwarded to the main window. Subclasses can handle it themselves."""
+        """Run the action for a link that the user clicked. By default, the action is forwarded to the main window. Subclasses can handle it
+        themselves.
+        """
         self.action_requested.emit(action)
 
     def _choose(self, region: HitRegion) -> None:

@@ -211,7 +211,7 @@ class ChipPainter:
         return pixmap
 
     def _draw_tag(self, painter: QPainter, tag: str, width: float, height: float, *, small: bool) -> None:
-        """Draw a replica's status symbol: in the ELR, being added or being removed."""
+        """Draw the symbol that shows that a replica is in the ELR, is being added or is being removed."""
         theme = self.theme
         size = 8.0 if small else 11.0
         box = QRectF(width - size, 0, size, min(size, height))

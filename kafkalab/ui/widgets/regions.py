@@ -14,7 +14,7 @@ from kafkalab.ui.model.diagnoses.notice import NoticeAction
 
 
 class Shape(StrEnum):
-    """The shape of a region's selection ring."""
+    """The shape of the outline that is drawn around a selected region."""
 
     CHIP = "chip"
     SQUARE = "square"
@@ -25,7 +25,7 @@ class Shape(StrEnum):
 
 @dataclass(slots=True)
 class HitRegion:
-    """An area of a view that represents an entity or an action. Later regions are on top of earlier regions."""
+    """An area of a view that represents an entity or an action. Where regions overlap, the one added last is on top."""
 
     rect: QRectF
     link: Link
@@ -37,14 +37,14 @@ class HitRegion:
 
     @classmethod
     def of_action(cls, rect: QRectF, action: NoticeAction, refusal: str) -> HitRegion:
-        """Create a region for a link or button. If ``refusal`` is not empty, the region is disabled and ``refusal`` is shown as the
-        tooltip.
+        """Create a clickable region for a link or button. If ``refusal`` is not empty, the region is disabled and ``refusal`` is shown as
+        the tooltip.
         """
         return cls(rect, action.link, Shape.TEXT, action.label, lambda: refusal, action, is_enabled=not refusal)
 
 
 class HitRegions:
-    """All regions of a view."""
+    """The areas of a view that respond to the mouse."""
 
     def __init__(self) -> None:
         self._all: list[HitRegion] = []
@@ -62,7 +62,7 @@ class HitRegions:
         self._replicas.clear()
 
     def add(self, region: HitRegion) -> None:
-        """Add a region on top."""
+        """Add a region in front of all existing regions."""
         self._all.append(region)
         if region.link.kind is LinkKind.REPLICA:
             self._replicas.setdefault(TopicPartition(region.link.name, region.link.partition), []).append(region)
@@ -75,7 +75,7 @@ class HitRegions:
         return None
 
     def of(self, link: Link) -> HitRegion | None:
-        """Return the first hit region that represents the linked entity."""
+        """Return the first hit region for the entity that ``link`` refers to."""
         return next((region for region in self._all if region.link == link and region.action is None), None)
 
     def replicas_of(self, partition: TopicPartition) -> Sequence[HitRegion]:

@@ -33,8 +33,8 @@ NAMES_WIDTH_GUARANTEED: Final = 260
 is unused space.
 """
 NAMES_SHARE_MAX: Final = 0.5
-"""The fraction of the table width that the name column is always allowed to use. It applies instead of ``NAMES_WIDTH_GUARANTEED`` when the
-last column stretches to fill the table.
+"""The name column may always use up to this fraction of the table width. This limit replaces ``NAMES_WIDTH_GUARANTEED`` when the last
+column stretches to fill the table.
 """
 NAMES_MEASURED_MAX: Final = 200
 
@@ -77,7 +77,7 @@ class SortHeader(QHeaderView):
         if not self.isSortIndicatorShown() or logicalIndex != self.sortIndicatorSection():
             return
         arrow = "↑" if self.sortIndicatorOrder() is Qt.SortOrder.AscendingOrder else "↓"
-        # Put the arrow on the side opposite the text alignment.
+        # Put the sort arrow before right-aligned text, and after any other text.
         at_right = option.textAlignment & Qt.AlignmentFlag.AlignRight
         option.text = f"{arrow} {option.text}" if at_right else f"{option.text} {arrow}"
         option.sortIndicator = QStyleOptionHeader.SortIndicator.None_
@@ -350,7 +350,7 @@ class RowTable(QTableView):
         return super().viewportEvent(event)
 
     def _explain(self, index: QModelIndex) -> bool:
-        """If a cell's text is a glossary term, show its glossary card. This works even though terms in cells are not underlined."""
+        """If a cell's text is a glossary term, show its definition. This works even though terms in cells are not underlined."""
         spans = spans_of(text := self.model().data(index)) if index.isValid() else ()
         if is_term := bool(spans) and spans[0].end - spans[0].start == len(text):
             tip = self.model().data(index, Qt.ItemDataRole.ToolTipRole) or ""

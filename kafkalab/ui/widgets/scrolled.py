@@ -38,7 +38,7 @@ class ScrolledPicture(PaintedView):
             self.with_bars.addWidget(bar, row, 1 - row)
 
     def measure(self) -> QSizeF:
-        """The size of the content. A subclass may set its scale here."""
+        """Return the size of the content. A subclass may also set its scale factor here."""
         raise NotImplementedError
 
     def draw_content(self, painter: QPainter, in_sight: QRectF) -> None:

@@ -158,7 +158,7 @@ class StateDiagram(QWidget):
             before = goal - QPointF((goal.x() - begin.x()) * 0.05, 6)
         elif start.top() != end.top():
             down = QPointF(0, 1 if start.top() < end.top() else -1)
-            # Give each arrow between the two rows its own endpoint.
+            # Offset the arrows that connect the two rows, so that they do not end at the same point.
             aside = QPointF((start.center().x() - end.center().x()) * 0.12, 0)
             begin = start.center() + down * BOX_HEIGHT / 2 - aside
             goal = end.center() - down * BOX_HEIGHT / 2 + aside

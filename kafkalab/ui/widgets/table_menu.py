@@ -66,7 +66,7 @@ def _export(table: QTableView, path: Path) -> None:
 
 
 def _open_row(table: QTableView, headers: list[str], rows: Rows) -> None:
-    """Show a snapshot of a row, so that the user can compare it with another row or with the same row's later values."""
+    """Show a copy of a row's current values, so that the user can compare them with another row or see how they change."""
     dialog = FormDialog(table.window(), f"{table.accessibleName()}: {rows[0][0]}", width=360)
     for header, text in zip(headers, rows[0], strict=True):
         dialog.form.addRow(label(header, "muted"), label(text, "mono", selectable=True, wrap=True))

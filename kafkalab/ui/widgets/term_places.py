@@ -1,4 +1,4 @@
-"""Draws dotted underlines below Kafka terms, and opens a term's glossary card on hover."""
+"""Draws a dotted underline below each Kafka term, and shows the term's definition on hover."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ BELOW_BASELINE_PX: Final = 2
 
 
 class TermRequest(NamedTuple):
-    """A request to show a glossary card. See :func:`show_term`."""
+    """A request to show the popup that explains a glossary term. See :func:`show_term`."""
 
     term_id: str
     widget: QWidget
@@ -37,10 +37,10 @@ class TermGuide(QObject):
 
 
 def show_term(widget: QWidget, term_id: str, area: QRect | None = None, *, remark: str = "", focus: bool = False) -> None:
-    """Show a term's glossary card next to the given area of a widget. By default, the card appears at the pointer.
+    """Show a term's definition in a popup next to the given area of a widget. By default, the popup appears at the mouse pointer.
 
-    :param focus: give the card keyboard focus and keep it open until the user presses Escape. Otherwise, the card closes when the pointer
-        leaves.
+    :param focus: give the popup keyboard focus and keep it open until the user presses Escape. Otherwise, the popup closes when the mouse
+        pointer leaves.
     """
     main = widget
     while (above := main.parentWidget()) is not None:
@@ -53,10 +53,10 @@ def show_term(widget: QWidget, term_id: str, area: QRect | None = None, *, remar
 class TermPlaces(QObject):
     """Tracks where a widget has drawn glossary terms.
 
-    To limit clutter, an advanced term is underlined only once per pane, but hovering over any occurrence opens its glossary card.
+    To limit clutter, an advanced term is underlined only once per pane, but hovering over any occurrence shows its definition in a popup.
 
-    :param remark: a function that returns extra text to include in the glossary card, given a position in the widget. By default, the
-        widget's tooltip is used.
+    :param remark: a function that takes a position in the widget and returns extra text for the popup. By default, the widget's tooltip is
+        used.
     """
 
     def __init__(self, widget: QWidget, remark: Callable[[QPoint], str] | None = None) -> None:
@@ -163,7 +163,7 @@ def _dots(rgba: int) -> QBrush:
 
 
 class TermPainter(Painter):
-    """A painter that makes ``draw_text`` underline terms. Exports use a plain painter, so they have no underlines."""
+    """A painter that makes ``draw_text`` underline glossary terms. Exports use a plain painter, so they have no underlines."""
 
     def __init__(self, device: QPaintDevice, places: TermPlaces) -> None:
         super().__init__(device)

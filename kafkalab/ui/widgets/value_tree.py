@@ -1,4 +1,4 @@
-"""The base class for name/value trees."""
+"""The base class for tree widgets that show names and values."""
 
 from __future__ import annotations
 

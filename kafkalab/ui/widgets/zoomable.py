@@ -1,4 +1,4 @@
-"""A scrollable painted view that can also be zoomed and dragged."""
+"""A custom-drawn view that supports scrolling, zooming and dragging."""
 
 from __future__ import annotations
 

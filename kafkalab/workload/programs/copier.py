@@ -44,7 +44,7 @@ class Copier:
                 self.flush()
 
     def flush(self) -> None:
-        """Wait until all copies are acknowledged."""
+        """Wait until all copied records are acknowledged."""
         self._producer.flush()
         if self._failure is not None:
             raise KafkaException(self._failure)

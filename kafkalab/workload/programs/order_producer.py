@@ -64,8 +64,8 @@ class OrderProducer(RunningProducer):
 
     def _delivered(self, number: int, error: KafkaError | None, message: Message) -> None:
         super()._delivered(number, error, message)
-        # Check the topic in this callback too, not just between polls. Under load, a single poll can spend seconds in delivery callbacks,
-        # and librdkafka keeps sending during that time.
+        # Check here, and not just between polls, that writing to the topic is still allowed. Under load, a single poll can spend seconds in
+        # delivery callbacks, and librdkafka keeps sending during that time.
         if time.monotonic() >= self._next_check_s:
             self._check_topic()
 

@@ -15,15 +15,15 @@ PARTITIONS: Final = 3
 
 @dataclass(frozen=True, slots=True)
 class ProgramPreset:
-    """A set of built-in clients on one topic."""
+    """A predefined set of built-in clients that use the same topic."""
 
     title: str
     lesson: str  # tells the user what to watch and what to try
     programs: tuple[ProgramSpec, ...]
 
     def avoiding(self, topics: Collection[str], groups: Collection[str], listed: Collection[ProgramSpec]) -> list[ProgramSpec]:
-        """Return the preset's client specs, choosing a topic name and group id that are not in use. If ``listed`` already contains clients
-        from this preset, reuse their topic and group instead.
+        """Return the preset's client specs, with an unused topic name and group id. If ``listed`` already contains clients from this
+        preset, reuse their topic and group instead.
         """
         earlier = [
             spec

@@ -21,7 +21,7 @@ FLUSH_TIMEOUT_S: Final = 10.0
 TICK_MIN_S: Final = 0.002
 BUFFERED_RECORDS_MAX: Final = 1_000_000
 """The maximum number of buffered records. A limit is needed because each record keeps a Python callback in memory. With default settings,
-the buffer reaches its size limit in bytes first.
+the buffer's byte limit is reached first.
 """
 
 

@@ -44,7 +44,7 @@ class ProgramStatus:
     state: ProgramState
     failure: str
     report: ProgramReport
-    history: tuple[ProgramReport, ...]  # recent statistics from this run, oldest first; the lists of recent records are omitted
+    history: tuple[ProgramReport, ...]  # the process's recent statistics, oldest first, without the lists of recent records
 
     @property
     def is_alive(self) -> bool:
@@ -68,7 +68,7 @@ class ClientProgram:
         self._child: ChildProcess | None = None
         self._is_killed = False
         self._first_number = 0
-        """The sequence number of the first record in the current run. Numbering continues across producer restarts, so a repeated number
+        """The number of the first record sent since the producer last started. Numbering continues across restarts, so a repeated number
         always indicates a duplicate.
         """
         self._lock = threading.Lock()

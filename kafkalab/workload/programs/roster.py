@@ -79,7 +79,7 @@ class ProgramRoster:
     def start(self, program: ClientProgram) -> None:
         """Schedule a client to start."""
         with self._lock:
-            # Check whether the roster is closed, because a dialog or a keyboard shortcut can still call this method while the cluster is
+            # Check whether this object is closed, because a dialog or a keyboard shortcut can still call this method while the cluster is
             # shutting down.
             if not self.closed.is_set() and program not in self._due:
                 self._due.append(program)
@@ -119,7 +119,9 @@ class ProgramRoster:
             return is_new
 
     def settle_topic(self, topic: str, *, exists: bool) -> None:
-        """Stop waiting for a topic. If it exists, the clients that need it can now start. If it does not, their startup is canceled."""
+        """Called once it is known whether a topic exists. If it does, the clients that were waiting for it can start. Otherwise, their
+        startup is canceled.
+        """
         with self._lock:
             self._awaited_topics.discard(topic)
             self._due = [program for program in self._due if exists or topic not in program.spec.topics.values()]

@@ -32,7 +32,8 @@ Statistics = Mapping[str, Any]
 
 
 class RunningProgram(ABC):
-    """A built-in client that runs in a process or a thread. Other threads may only use ``stopping``, ``spec`` and :meth:`counts`.
+    """A built-in client that runs in a process or a thread. Only ``stopping``, ``spec`` and :meth:`counts` are safe to use from other
+    threads.
 
     :param send: a callback that receives the client's periodic status reports. If None, the client collects neither statistics nor recent
         records, and polls less often.

@@ -1,1 +1,1 @@
-"""The diagnosis classes, grouped by problem area. :mod:`kafkalab.analysis.findings.kinds` lists them all."""
+"""The diagnostic checks, grouped by problem area. :mod:`kafkalab.analysis.findings.kinds` lists them all."""

@@ -104,8 +104,8 @@ class _CommitRun:
 class CommitsEachRecord(ClientDiagnosis):
     """Detects a consumer that commits at a high rate because it commits after every record.
 
-    A commit is counted only if it leaves other records from the same fetch uncommitted. This avoids false positives on low-traffic topics,
-    where each poll returns just one record.
+    A commit is counted only if other records from the same fetch remain uncommitted after it. This avoids false positives on low-traffic
+    topics, where each poll returns just one record.
     """
 
     kind = "commits-each-record"
@@ -120,8 +120,8 @@ class CommitsEachRecord(ClientDiagnosis):
     COMMITS_MIN: Final = 20
     KAFKA_GO_COMMITS_MIN: Final = 500
     KAFKA_GO_WAITING_SHARE_MIN: Final = 0.25
-    """A hint is shown for a kafka-go consumer only if it spends at least this fraction of its time waiting for commits. kafka-go commits
-    after each record by default, which is a problem only if it slows down the processing of a large backlog.
+    """The minimum fraction of time that a kafka-go consumer must spend waiting for commits before a hint is shown. By default, kafka-go
+    commits after every record. This is a problem only if it slows down a consumer that has a large backlog.
     """
     FETCHES_KEPT_MAX: Final = 64
     SPACING_MS_MAX: Final = 500
@@ -130,8 +130,8 @@ class CommitsEachRecord(ClientDiagnosis):
         super().__init__(cluster)
         self._offsets: Recent[tuple[ConnectionId, str, int], int] = Recent()
         self._runs: Recent[ConnectionId, _CommitRun] = Recent()
-        # The offsets that fall partway through each recent fetch response. Committing one of these offsets commits only some of the fetched
-        # records.
+        # For each recent fetch response, the offsets that lie partway through it. A consumer that commits one of these offsets has
+        # committed only some of the records it fetched.
         self._mid_fetch: Recent[tuple[Client, str, int], deque[range]] = Recent()
 
     def on_request(self, seen: Seen) -> None:
@@ -234,9 +234,9 @@ class CommitsBackwards(ClientDiagnosis):
                 )
 
     def on_event(self, event: Event) -> None:
-        # Once a group is empty, stop comparing new commits with its earlier commits. Tools or KafkaLab itself can now change the group's
-        # offsets, and KafkaLab's own requests are not captured. Use the event's timestamp as the cutoff, because older requests may be
-        # processed after the event.
+        # Once a group is empty, stop comparing new commits with its earlier commits. Its offsets can now be reset by a tool, or by KafkaLab
+        # itself, whose requests are not captured. Use the event's timestamp as the cutoff, because older requests may be processed after
+        # the event.
         if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
             self._ignore_until_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
@@ -298,9 +298,9 @@ class AssignedTwice(ClientDiagnosis):
             self._commits[key] = (source, commit)
             if other == source or other.connection not in self.cluster.connections:
                 continue
-            # Take the lower of the two committed offsets, and check whether both consumers fetched the record just before it. A consumer
-            # that simply resumes from the committed offset never fetches that record. It is therefore not reported, even if the previous
-            # consumer had fetched past the commit.
+            # Check whether both consumers fetched the record just before the lower of their two committed offsets. A consumer that simply
+            # takes over from the committed offset never fetches that record. A normal handover is therefore not reported, even if the
+            # previous consumer had fetched past its commit.
             end = min(before.offset, commit.offset)
             readers, other_readers = self._readers(source, part, end), self._readers(other, part, end)
             if readers and other_readers and len(readers | other_readers) > 1:

@@ -44,8 +44,8 @@ class MetadataStorm(ClientDiagnosis):
     WINDOW_MS: Final = 10_000
     HINT_FROM: Final = 100
     WARNING_FROM: Final = 500
-    """The number of Metadata requests at which the finding becomes a warning. It is high enough that a test polling every 50 ms does not
-    trigger the warning.
+    """The number of Metadata requests at which the severity rises from hint to warning. It is high enough that a test that polls every 50
+    ms does not trigger the warning.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -69,7 +69,7 @@ class MetadataStorm(ClientDiagnosis):
 class ReconnectStorm(ClientDiagnosis):
     """Detects a client that opens many short-lived connections.
 
-    A test suite that creates a client per test produces the same pattern. To avoid false alarms, the finding is a warning only if the
+    A test suite that creates a client per test produces the same pattern. To avoid false alarms, this is reported as a warning only if the
     connections were rejected.
     """
 
@@ -84,8 +84,8 @@ class ReconnectStorm(ClientDiagnosis):
     WINDOW_MS: Final = 10_000
     CONNECTIONS_MIN: Final = 50
     BOOTSTRAP_CONNECTIONS_MAX: Final = 3
-    """The number of closed connections to tolerate for each connection that is still open. Even a long-lived client may close its bootstrap
-    connections at startup.
+    """How many closed connections a client may have for each open connection before it is reported. Some are normal, because even a
+    long-lived client may close its bootstrap connections at startup.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -115,7 +115,7 @@ class ReconnectStorm(ClientDiagnosis):
         self.report(burst.client, text, subject=row.cause.value, proof=[burst.first, seen.id], severity="warning" if is_refused else "hint")
 
     def _open_connections(self, family: Client) -> int:
-        """Count the open connections from clients that match a client id pattern. The count is computed at most once per analysis round."""
+        """Count the open connections from clients that match a client id pattern. The count is cached until the next analysis pass."""
         if self._counted_ms != self.cluster.now_ms:
             self._counted_ms = self.cluster.now_ms
             self._open = Counter(Client.of(connection).family for connection in self.cluster.connections.values())
@@ -193,7 +193,7 @@ class LeakedConnections(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._open: Recent[ConnectionId, _OpenConnection] = Recent(5_000)
-        self._blamed: Recent[Client, Client] = Recent()  # client id pattern -> client named in the finding
+        self._blamed: Recent[Client, Client] = Recent()  # maps a client id pattern to the client that the finding names
 
     def on_request(self, seen: Seen) -> None:
         self._open[seen.connection] = _OpenConnection(seen.id, seen.client.family, seen.client, seen.at_ms, seen.at_ms)
@@ -212,8 +212,8 @@ class LeakedConnections(ClientDiagnosis):
     def _evaluate(self, family: Client, connections: dict[ConnectionId, _OpenConnection]) -> None:
         idle = [connection for connection, usage in connections.items() if self._is_idle(connection, usage)]
         node_id, count = max(Counter(connection[0] for connection in idle).items(), key=lambda item: item[1], default=(-1, 0))
-        # Count a connection as busy only if it is still in use long after it was opened. Otherwise, a connection that has only just been
-        # leaked would look busy.
+        # Count the connections that are still in use long after they were opened. Recent use alone is not enough, because a connection that
+        # was just leaked has also been used recently.
         busy = sum(
             usage.used_ms - usage.opened_ms >= self.IDLE_MS and self.cluster.now_ms - usage.used_ms < self.IDLE_MS
             for usage in connections.values()
@@ -323,8 +323,8 @@ class ThrottledClient(ClientDiagnosis):
         ApiKey.FETCH: "consumer_byte_rate",
         **dict.fromkeys((ApiKey.CREATE_TOPICS, ApiKey.CREATE_PARTITIONS, ApiKey.DELETE_TOPICS), "controller_mutation_rate"),
     }
-    """The default quota type for each API. Throttling is attributed to this quota until telemetry reports which quota actually throttled
-    the connection.
+    """The quota type that is assumed to throttle each API. It is used until telemetry reports which quota actually throttled the
+    connection.
     """
     apis = tuple(_QUOTAS)
     WINDOW_MS: Final = 60_000
@@ -335,8 +335,8 @@ class ThrottledClient(ClientDiagnosis):
         self._bursts = Bursts()
 
     def on_request(self, seen: Seen) -> None:
-        # With acks=0, there is no response to read the throttle time from. The broker still delays the next request, so use that delay
-        # instead.
+        # With acks=0, there is no response that reports the throttle time. The broker still delays the next request, so use that delay as
+        # the throttle time.
         throttle_ms = round(seen.row.timing.throttled_ms) if seen.response is None else seen.response.throttle_time
         if throttle_ms <= 0:
             return

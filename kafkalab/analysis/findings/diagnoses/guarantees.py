@@ -80,8 +80,8 @@ def _contains(transaction: TransactionRange, batch: _TransactionalBatch) -> bool
 
 
 class OrderingAtRisk(ClientDiagnosis):
-    """Detects two ways in which records can be reordered: acks=0 writes to one partition over concurrent connections, and retries that
-    arrived out of order.
+    """Detects two causes of reordered records: sending to one partition over several connections at once with acks=0, and retries that
+    arrive out of order.
     """
 
     kind = "ordering-at-risk"

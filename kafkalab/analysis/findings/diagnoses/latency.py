@@ -64,9 +64,7 @@ class _Sender:
     """The time at which the producer last finished waiting for a broker."""
     late_batches: int = 0
     pauses_ms: deque[float] = field(default_factory=lambda: deque(maxlen=5))
-    """How long the producer was idle before each of its recent Produce requests. Only consecutive requests with a single record each are
-    included.
-    """
+    """How long the producer was idle before each of its recent Produce requests. Only consecutive single-record requests are included."""
 
 
 class SlowSend(ClientDiagnosis):

@@ -207,8 +207,8 @@ class MissedHeartbeats(_Removal):
                 continue
             is_connected, is_calm = member.connection in self.cluster.connections, self.cluster.calm_ms > step.silent_ms
             if not is_connected and self.cluster.calm_ms < self.cluster.now_ms - member.heard_ms:
-                # Do not report a member that disconnected during a fault, because its session may have expired harmlessly. When KafkaJS and
-                # kafka-go lose their coordinator, they rejoin with a new member id and let the old id expire.
+                # Do not report a member that disconnected while the cluster had a fault. An expired session can be harmless in that case:
+                # when KafkaJS and kafka-go lose their coordinator, they rejoin with a new member id and let the old id expire.
                 continue
             if is_connected and is_calm and member.must_rejoin:
                 self._report_no_rejoin(member)
@@ -305,8 +305,8 @@ class RebalanceLoop(ClientDiagnosis):
         text = translatable("Group {group} has rebalanced {times} times in {span}. Most recent cause: {cause}.").format(
             group=name, times=len(settled), span=seconds(now_ms - settled[0].at_ms), cause=self._causes.get(name, event.cause)
         )
-        # Attribute the finding to the client that has used the most member ids. If the group already has an active finding, continue to
-        # attribute it to the same client.
+        # Report the client that has used the most member ids. If this problem is already being reported for the group, keep reporting the
+        # same client.
         members = [
             member for member in self.cluster.members.values() if member.group == name and member.heard_ms >= now_ms - self.WINDOW_MS
         ]

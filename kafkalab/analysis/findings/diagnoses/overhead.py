@@ -86,7 +86,7 @@ class ClientPerTask(ClientDiagnosis):
 
 @dataclass(slots=True)
 class _SerialRun:
-    """Consecutive Produce requests that each carried one record."""
+    """A sequence of consecutive Produce requests that each contained a single record."""
 
     first_ms: float
     acknowledged_ms: float = 0.0
@@ -98,8 +98,8 @@ class _SerialRun:
 
 
 class WaitsForEachRecord(ClientDiagnosis):
-    """Detects a producer that has low throughput because it waits for each acknowledgment. A producer that is only waiting for its own
-    input is not reported.
+    """Detects a producer that has low throughput because it waits for each acknowledgment. A producer that simply has little to send is not
+    reported.
     """
 
     kind = "waits-for-each-record"

@@ -1,4 +1,4 @@
-"""Diagnoses producer usage and configs that reduce throughput or safety."""
+"""Detects producer configs and usage patterns that reduce throughput or weaken delivery guarantees."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ class ProducerPerRecord(ClientDiagnosis):
     WINDOW_MS: Final = 60_000
     HINT_FROM: Final = 10
     WARNING_FROM: Final = 100
-    """The finding becomes a warning once this many single-use producers have been seen. The threshold is high enough that a test suite with
-    one producer per test rarely reaches it on a single topic.
+    """The number of single-use producers at which the severity rises to a warning. It is high enough that a test suite with one producer
+    per test rarely reaches it on a single topic.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -299,7 +299,7 @@ class _ProducerStart(NamedTuple):
 class FencedByOtherProducer(ClientDiagnosis):
     """Detects a producer that was fenced because another producer started with a newer epoch.
 
-    A timeout or restart alone does not trigger this diagnosis.
+    A producer that was fenced only because of a timeout or a restart is not reported.
     """
 
     kind = "fenced-by-twin"

@@ -40,7 +40,7 @@ def _is_off_by_one(progress: Progress) -> bool:
 
 
 class _ProgressDiagnosis(OutcomeDiagnosis):
-    """Base class for diagnoses of stuck consumers. It reports at most one partition per group and topic."""
+    """Base class for the checks that detect stuck consumers. Each check reports at most one partition per group and topic."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
@@ -61,7 +61,7 @@ class _ProgressDiagnosis(OutcomeDiagnosis):
         return min(inspected, key=lambda pair: (pair[1].odd is None, pair[0].partition))
 
     def _is_new(self, reading: Reading, progress: Progress) -> bool:
-        """Whether the consumer has received records since this diagnosis last reported it."""
+        """Whether the consumer has received any records since this problem was last reported."""
         return progress.delivered_ms > self._reported_ms.get((client_key(progress.client), _subject(reading)), self.cleared_ms)
 
     def _report(self, reading: Reading, progress: Progress, text: str, advice: str | None, *, is_warning: bool) -> None:
@@ -98,7 +98,7 @@ class NoProgress(_ProgressDiagnosis):
     explains = ("never-commits",)
     explained_by = (*REJECTIONS, *GROUP_FAILURES, "same-offset", "open-transaction", "throttled")
     ODD_STALL_MS: Final = 10_000
-    """How long to wait before reporting a consumer that is stuck at an unusual record, meaning a record that differs from its neighbors.
+    """How long to wait before reporting a stuck consumer if the record that it is stuck on looks different from the surrounding records.
     The value is twice the usual auto-commit interval.
     """
     STALL_MS: Final = 30_000
@@ -203,10 +203,9 @@ class QuitsAfterBatch(_ProgressDiagnosis):
 
 
 class LagAtExit(_ProgressDiagnosis):
-    """Detects a consumer that still has lag when it exits. The lag must be caused by a stall or by off-by-one commits.
+    """Detects a consumer that still has lag when it exits, either because it stalled or because its commits are off by one.
 
-    This diagnosis uses a shorter stall threshold than the one for running consumers, because a consumer that has exited can no longer catch
-    up.
+    The stall threshold is shorter than for running consumers, because a consumer that has exited can no longer catch up.
     """
 
     kind = "lag-at-exit"
@@ -297,8 +296,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
     explains = ("never-commits", "quits-after-batch")
     explained_by = (*REJECTIONS, "max-poll-interval", "same-instance-id")
     STARTS_MIN: Final = 3
-    """A consumer is reported once it has started from the same offset this many times. It is normal to reread records once after a crash.
-    Two starts are therefore enough only if the second run also ends without making progress.
+    """Report a consumer once it has started from the same offset this many times. A second start is normal after a crash, so it is reported
+    only if the consumer stops again without making progress.
     """
 
     def review(self) -> None:
@@ -357,8 +356,8 @@ class SameRecordsEachStart(_ProgressDiagnosis):
                     alike[pattern, reading.topic, progress.partition, progress.first_offset].append((reading, progress))
         for (pattern, topic, _, _), runs in alike.items():
             instances = sorted({progress.client.instance for _, progress in runs}, key=lambda instance: instance.started_ms)
-            # Do not report instances that run concurrently. Such instances use separate groups on purpose, so that each one receives every
-            # record.
+            # Do not report application instances that run at the same time. They use separate groups on purpose, so that each instance
+            # receives every record.
             if len(instances) < 2 or any(run.ended_ms is None or run.ended_ms > later.started_ms for run, later in pairwise(instances)):
                 continue
             client = client_key(min(runs, key=lambda run: run[1].delivered_ms)[1].client)

@@ -66,15 +66,15 @@ class HotPartition(ClientDiagnosis):
     RECORDS_MIN: Final = 1_000
     PLACEHOLDER_RECORDS_MIN: Final = 20
     PLACEHOLDER_KEYS: Final = (b"", b'""', b"null", b"None", b"undefined", b"[object Object]")
-    """Keys that usually result from serializing a missing or unsuitable value. They are likely to be bugs, so they trigger a finding after
-    fewer records than other keys do.
+    """Keys that usually result from serializing a missing or unsuitable value. They probably indicate a bug, so fewer records are needed
+    before they are reported.
     """
     SHARE_MIN: Final = 0.8
     KEYS_MAX: Final = 100
     STICKY_REQUESTS_MAX: Final = 200
     STICKY_BYTES_MAX: Final = 2 << 20
-    """The most requests and bytes that a sticky partitioner is expected to send to one partition. A sticky partitioner sends keyless
-    records to the same partition for a while, but it switches before reaching these limits.
+    """A sticky partitioner sends keyless records to one partition for a while and then switches. It is expected to switch before it has
+    sent this many requests and bytes.
     """
     LEVELS_LATE_MS: Final = 2_000
 
@@ -171,8 +171,8 @@ class _KeyPlacement(NamedTuple):
 class KeyInTwoPartitions(ClientDiagnosis):
     """Detects a key that is written to two partitions because producers use different hash functions.
 
-    A key is reported only if each of the two partitions is the result of applying a known hash function to the key. This avoids reporting
-    producers that choose partitions explicitly.
+    A key is reported only if both partitions can be explained by known hash functions. This avoids reporting producers that choose
+    partitions explicitly.
     """
 
     kind = "key-in-two-partitions"
@@ -185,9 +185,10 @@ class KeyInTwoPartitions(ClientDiagnosis):
     apis = (ApiKey.PRODUCE,)
     events = (TopicDeleted, PartitionsAdded)
     KEYS_MIN: Final = 5
-    """The number of affected keys required for a finding. With fewer keys, the partitions could match a hash function by chance.
+    """How many keys must appear in more than one partition before the problem is reported. With fewer keys, their partitions could match a
+    hash function's output by chance.
 
-    This minimum does not apply if each producer's choice of partition matches the default hash function of its client library.
+    This minimum does not apply if each producer chose the partition that its client library's default partitioner would choose.
     """
     KEY_BYTES_MAX: Final = 256
 
@@ -232,7 +233,7 @@ class KeyInTwoPartitions(ClientDiagnosis):
             split.add(key)
         if len(split) < self.KEYS_MIN and names != [place.hash_name for place in places]:
             return False
-        # Attribute the finding to the producer whose hash function differs from the Java client's.
+        # Report the problem against the producer that does not use the Java client's hash function.
         (odd_hash, odd), (other_hash, other) = sorted(zip(names, places, strict=True), key=lambda pair: (pair[0] == _MURMUR2, pair[0]))
         text = translatable(
             "{client} wrote key {key} to partition {partition} of {topic}, but {other} wrote it to partition {other_partition}. "

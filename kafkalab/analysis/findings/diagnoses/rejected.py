@@ -1,4 +1,4 @@
-"""Reports rejected requests and connections that the client has not retried successfully."""
+"""Reports requests and connections that a broker rejected, unless the client has since retried them successfully."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Fetches and lookups are excluded, because even a healthy client may give up on s
 
 
 class RejectedRequest(ClientDiagnosis):
-    """Reports one finding for each error that a client has not recovered from. The explanation comes from the error catalog."""
+    """Reports each error that a client has not recovered from, with an explanation from the error catalog."""
 
     kind = "rejected-request"
     title = translatable("Request rejected")

@@ -28,7 +28,7 @@ copied unchanged to a dead letter queue.
 
 
 class _WrittenRecords(NamedTuple):
-    """The sampled records that a request appended to one partition."""
+    """A sample of the records that a request appended to one partition."""
 
     topic: str
     partition: int
@@ -147,7 +147,8 @@ class UnknownSchemaId(ClientDiagnosis):
         text = translatable("{client} requested the schema with ID {id}, which is not in the registry.").format(
             client=client, id=event.schema_id
         )
-        # Show a warning only for Kafka clients. A lookup by a tool such as curl does not mean that any record has this schema id.
+        # Report this as a warning only if a Kafka client requested the schema. A request from a tool such as curl does not mean that any
+        # record uses this schema id.
         is_kafka_client = any(other.application == client.application for other in self.cluster.clients())
         severity = self.graded(client, event.subject, is_warning=is_kafka_client)
         self.report(client, text, subject=event.subject, topic=topic, severity=severity)
@@ -163,7 +164,7 @@ class UnknownSchemaId(ClientDiagnosis):
 
 
 class RecordWithoutSchema(ClientDiagnosis):
-    """Detects a key or value that was written without a schema id to a topic that has a matching subject in the schema registry."""
+    """Detects a key or value that was written without a schema id, even though the schema registry has a subject for its topic."""
 
     kind = "record-without-schema"
     title = translatable("Record without a schema")

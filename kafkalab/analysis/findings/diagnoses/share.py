@@ -1,4 +1,4 @@
-"""Diagnoses share group delivery problems. These diagnoses do not depend on sampled requests, because partition leaders report deliveries
+"""Detects delivery problems in share groups. These checks do not depend on sampled requests, because partition leaders report deliveries
 directly.
 """
 
@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, Setback
 
 
 class _FailedDeliveryDiagnosis(ClientDiagnosis):
-    """Base class that processes each failed delivery once. Failures from before the diagnosis was created are ignored."""
+    """Base class that processes each failed delivery once. Failures that occurred before this object was created are ignored."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
@@ -33,7 +33,8 @@ class _FailedDeliveryDiagnosis(ClientDiagnosis):
 class PoisonRecord(_FailedDeliveryDiagnosis):
     """Detects a record that reached its delivery limit.
 
-    Failures caused by expired locks are left to :class:`LocksExpire`, because a lock can expire even if nothing is wrong with the record.
+    Failures caused by expired locks are reported by :class:`LocksExpire` instead, because a lock can expire even if nothing is wrong with
+    the record.
     """
 
     kind = "poison-record"

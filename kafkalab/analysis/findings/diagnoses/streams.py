@@ -21,7 +21,7 @@ DETAIL_LENGTH_MAX: Final = 500
 
 
 class _NotReady(ClientDiagnosis):
-    """Base class for diagnoses that detect when the group coordinator sends an error status to Kafka Streams threads.
+    """Base class for checks that detect when the group coordinator sends an error status to Kafka Streams threads.
 
     A stream thread fails soon after it receives such a status. The finding therefore remains active even after the thread has exited.
     """
@@ -34,7 +34,9 @@ class _NotReady(ClientDiagnosis):
         self._sources: Recent[str, dict[str, int]] = Recent(FINDINGS_PER_KIND_MAX)  # The partition counts of each group's source topics
 
     def still_holds(self, finding: Finding) -> bool:
-        """Keep the finding active until the source topics change. Until then, restarting the application would cause the same failure."""
+        """Keep reporting the problem until the source topics change, because restarting the application before then would cause the same
+        failure.
+        """
         sources = self._sources.get(finding.group, {})
         return bool(sources) and finding.group in self.cluster.groups and sources == self._partition_counts(sources)
 
@@ -58,7 +60,7 @@ class _NotReady(ClientDiagnosis):
             self.resolve(earlier[0], group)
 
     def tell(self, client: Client, group: str, detail: str, seen: Seen) -> None:
-        """Report a finding for the streams group's status, including the coordinator's detail message."""
+        """Report the problem that the streams group's status indicates. The report includes the coordinator's detail message."""
         raise NotImplementedError
 
 
@@ -105,7 +107,7 @@ class NotCopartitioned(_NotReady):
 
 
 class _StreamThreadDiagnosis(ClientDiagnosis):
-    """Base class for diagnoses of individual stream threads. Supports both group protocols."""
+    """Base class for checks that detect problems in individual Kafka Streams threads. Supports both group protocols."""
 
     lasts_ms = 0
 
@@ -126,7 +128,7 @@ class _StreamThreadDiagnosis(ClientDiagnosis):
                         self.resolve(self.cluster.client_of(member), name)
 
     def texts(self, name: str, group: GroupLevel) -> dict[str, str]:
-        """Return the finding text for each affected member, keyed by member id."""
+        """Return a description of the problem for each affected member, keyed by member id."""
         raise NotImplementedError
 
     def setting_of(self, group: GroupLevel) -> str:

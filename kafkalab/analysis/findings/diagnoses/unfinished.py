@@ -33,7 +33,9 @@ class _RunDiagnosis(OutcomeDiagnosis):
     explained_by: ClassVar[Collection[str]] = REJECTIONS
 
     def _latest_runs(self) -> Iterator[Instance]:
-        """Yield the latest run of each application, if that run was observed from its start and no fault interfered with it."""
+        """Yield the latest instance of each application, provided that the instance was observed from its start and was not affected by a
+        fault.
+        """
         for application in self.cluster.applications.active if self.cluster.calm_ms >= AFTERMATH_MS else ():
             instance = application.latest
             if instance.started_ms > self.cleared_ms and instance.is_seen_from_start:
@@ -54,13 +56,13 @@ class NeverSent(_RunDiagnosis):
     severity = "hint"
     apis = (ApiKey.METADATA,)
     RUN_MS_MAX: Final = 5_000
-    """A producer that never looked up a topic is reported only if it exited within this time. If it ran longer, it probably had nothing to
-    send.
+    """Report a producer that never requested a topic's metadata only if it exited within this time. A producer that ran longer probably had
+    nothing to send.
     """
     WINDOW_MS: Final = 10_000
     LOOKUPS_MIN: Final = 5
-    """A producer that keeps repeating a successful metadata lookup is probably waiting for something to appear in the metadata. This is the
-    number of lookups needed to draw that conclusion.
+    """After this many successful Metadata requests for the same topics, a producer is assumed to be waiting for something to appear in the
+    metadata.
     """
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -126,7 +128,7 @@ class NeverFetched(_RunDiagnosis):
                 self._examine(instance, instance.requested_group)
 
     def _is_fetching(self, instance: Instance) -> bool:
-        """Whether telemetry shows that the instance is fetching.
+        """Whether telemetry shows that the application instance is fetching records.
 
         Telemetry is more reliable here than the sampled requests, because a Fetch request is not sampled until its long poll has ended.
         """
@@ -175,8 +177,8 @@ class UnreadRecords(_RunDiagnosis):
     severity = "hint"
     explained_by = (*REJECTIONS, "began-at-end", "offset-out-of-range", "open-transaction")
     WAIT_MS_MIN: Final = 2_000
-    """A consumer is reported only if it has waited at least this long for records. This avoids reporting tools that read specific records
-    and then exit immediately.
+    """Report a consumer only if it has waited at least this long for records. This excludes tools that read specific records and then exit
+    immediately.
     """
 
     def review(self) -> None:
@@ -263,8 +265,8 @@ class UnacknowledgedAtExit(_RunDiagnosis):
     def _examine_ledger(self, producer: TrackedClient) -> None:
         """Report a producer's unacknowledged records. The count comes from the ledger, so request sampling does not affect it.
 
-        The ledger's count includes all runs of the application. It is therefore used only if the application has run just once, and no
-        fault occurred during that run.
+        The count accumulates across application restarts. It is therefore used only if the application was started just once and no fault
+        occurred while it was running.
         """
         application = producer.instance.application
         if application.runs > 1 or self.cluster.calm_ms < self.cluster.now_ms - application.started_ms:

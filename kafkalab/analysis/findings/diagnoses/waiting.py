@@ -21,7 +21,7 @@ from kafkalab.engine.telemetry.identity import DEMO_APPLICATIONS
 _BOOTSTRAP_APIS: Final = frozenset(
     {*apis_with(ApiRole.HANDSHAKE, ApiRole.REPORT), ApiKey.METADATA, ApiKey.FIND_COORDINATOR, ApiKey.INIT_PRODUCER_ID}
 )
-"""The APIs that a client can call while it is connected only to a bootstrap server."""
+"""The APIs that a client can call before it has connected to any broker other than the bootstrap server."""
 _LOOPBACK: Final = ("localhost", "127.0.0.1", "::1")
 
 
@@ -86,7 +86,9 @@ class UnknownTopic(ClientDiagnosis):
     lasts_ms = 0
     apis = (ApiKey.METADATA, ApiKey.FIND_COORDINATOR)
     CREATION_MS: Final = 2_000
-    """A grace period, because an auto-created topic is briefly reported as unknown."""
+    """How long to wait before reporting a missing topic if the client allows auto-creation. A topic that is being auto-created briefly
+    appears as unknown.
+    """
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
@@ -171,7 +173,7 @@ class AddressNotReached(ClientDiagnosis):
         connected = self.cluster.clients() if self._referrals else set()
         for client, referral in list(self._referrals.items()):
             waited_ms = self.cluster.now_ms - referral.first_ms
-            # Keep tracking a disconnected client for a while, because clients often close and reopen their bootstrap connection.
+            # Keep tracking a client for a while after it disconnects, because clients often close and reopen their bootstrap connection.
             if client not in connected and waited_ms > self.warns_after_ms:
                 del self._referrals[client]
             elif (
@@ -189,8 +191,8 @@ class AddressNotReached(ClientDiagnosis):
                     address=referral.address,
                     span=seconds(waited_ms),
                 )
-                # If the client has no group, report a hint instead of a warning. It could be an idle producer, which has no reason to leave
-                # its bootstrap connection. A healthy consumer, by contrast, always connects to its coordinator.
+                # If the client has no group, report a hint instead of a warning. It could be an idle producer, which needs only its
+                # bootstrap connection. A healthy consumer, by contrast, always connects to its coordinator.
                 self.report(client, text, group=referral.group, proof=[referral.request], severity=None if referral.group else "hint")
 
 

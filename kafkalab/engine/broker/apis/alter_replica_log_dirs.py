@@ -2,8 +2,8 @@
 
 v2 is flexible. A successful response means only that the move has started. DescribeLogDirs reports its progress.
 
-If this broker does not have the replica yet, it returns REPLICA_NOT_AVAILABLE. If the partition does not exist, it returns
-UNKNOWN_TOPIC_OR_PARTITION. The broker still remembers the requested directory, and uses it if the replica is created later.
+The broker returns REPLICA_NOT_AVAILABLE if it does not have the replica yet, and UNKNOWN_TOPIC_OR_PARTITION if the partition does not
+exist. Despite the error, it remembers the requested directory, and uses it if the replica is created later.
 """
 
 from __future__ import annotations

@@ -210,8 +210,8 @@ def _respond(
     version, batches = ctx.version, results
     if version < FETCH_BATCHES_FROM:
         results = convert_results(context.items, batches, version, min(ctx.request.max_bytes, services.replica_manager.fetch_max_bytes))
-        # Count the size of the unconverted records against the quota, because the quota's limit on the fetch size was also applied before
-        # conversion.
+        # Charge the quota for the size of the records before down-conversion. This is consistent with the quota's fetch size limit, which
+        # was also applied before conversion.
         size = sum(len(result["records"] or b"") for result in batches if result)
     if ctx.quota is not None and not ctx.quota.admits_fetched(size):
         ctx.respond({"session_id": context.session_id if context.is_incremental else NO_SESSION, "responses": ()})

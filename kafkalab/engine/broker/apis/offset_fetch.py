@@ -36,8 +36,8 @@ TOPIC_IDS_FROM: Final = 10
 
 _Offsets = Mapping[TopicPartition, OffsetCommitValue]
 _ERRORS_FOR_OLDER_CONSUMERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDINATOR}
-"""Replaces COORDINATOR_NOT_AVAILABLE, which older consumers do not expect from this API. They receive NOT_COORDINATOR instead, and then
-rediscover the coordinator.
+"""Maps COORDINATOR_NOT_AVAILABLE to NOT_COORDINATOR for older consumers, which do not expect the former from this API. NOT_COORDINATOR
+makes them rediscover the coordinator.
 """
 
 

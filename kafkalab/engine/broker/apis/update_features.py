@@ -126,8 +126,8 @@ def _ranges(controller: QuorumController, name: str) -> Iterator[tuple[str, tupl
     for broker_id, broker in controller.image.brokers.items():
         yield f"Broker {broker_id}", broker.features.get(name, _NOT_SUPPORTED)
     for controller_id, registration in controller.image.controllers.items():
-        # Ignore controllers that have left the quorum. Unregistering them requires metadata.version 4.4-IV2. If they could block the
-        # upgrade to that version, there would be no way to remove them.
+        # Ignore controllers that have left the quorum. They cannot be unregistered before metadata.version 4.4-IV2, so they must not block
+        # the upgrade to that version.
         has_left = controller_id not in controller.raft.voter_ids and metadata_version_of(controller.image) < CONTROLLERS_UNREGISTER_SINCE
         if controller_id != controller.node_id and not has_left:
             yield f"Controller {controller_id}", registration.features.get(name, _NOT_SUPPORTED)

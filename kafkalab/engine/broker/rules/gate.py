@@ -48,7 +48,7 @@ class _HeldMessage:
     since_ms: float
     go_on: Callable[[], None]
     timer: Timer | None = None
-    """The delay timer; None if the request is held until released."""
+    """The timer that ends the delay, or None if the request is held until it is explicitly released."""
 
 
 class RuleGate:
@@ -56,8 +56,8 @@ class RuleGate:
 
     def __init__(self, node_id: int, clock: Clock, sink: TelemetrySink, states: Sequence[RuleState]) -> None:
         self.referee: Referee | None = None
-        """The function that decides which fault rule fires when a request matches. It reports its decision through a callback on the node's
-        thread. The code that runs the node sets this attribute.
+        """Decides which fault rule fires for a matching request. The result is passed to a callback on the node's thread. This attribute is
+        set by the code that runs the node.
         """
         self._node_id = node_id
         self._clock = clock
@@ -133,8 +133,8 @@ class RuleGate:
             request.fail(behind, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
             return
         matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}
-        # A rule that corrupts records can be evaluated only after the response is built. By then, it is too late to apply any other rule to
-        # the request, so skip the remaining rules.
+        # A fault injection rule that corrupts records can be evaluated only after the response is built. By then, it is too late to apply
+        # any other rule to the request, so skip the remaining rules.
         corrupting = {rule_id: rules[rule_id] for rule_id in matched if rules[rule_id].corrupt}
         first = tuple(takewhile(lambda rule_id: rule_id not in corrupting, matched))
 

@@ -109,7 +109,7 @@ class InterceptedRequest:
             api_key, error = self.ctx.api_key, Errors[rule.error]
             if api_key in BY_ROWS and not is_request_level(api_key, error):
                 return [subject for subject in subjects if subject != RuleSubject()]
-            # The rule matches only if the response can carry the error. Some old response versions have no error code field.
+            # The fault rule applies only if the error can be included in the response. Some old response versions have no error code field.
             return subjects if find_errors(api_key, self.ctx.version, self._error_response(error)) else []
         if effect is Effect.DROP_RESPONSE and self.body.get("acks") == 0:
             return []

@@ -125,7 +125,7 @@ class BrokerConfig:
 
     @property
     def mode_defaults(self) -> Mapping[str, str]:
-        """The defaults that override Kafka 4's defaults in this node's metadata mode."""
+        """The config defaults for this node's mode (KRaft or ZooKeeper), where they differ from Kafka 4's defaults."""
         return ZOOKEEPER_DEFAULTS if self.uses_zookeeper else _NOTHING
 
     # --- dynamic settings --------------------------------------------------------

@@ -18,7 +18,7 @@ from kafkalab.engine.coordinator.result import CoordinatorRecord
 from kafkalab.engine.protocol.offsets_topic import GroupMetadataKey
 
 GROUP_ID_NOT_FOUND_FROM: Final = 9
-"""The first OffsetCommit version that supports GROUP_ID_NOT_FOUND. Older versions return ILLEGAL_GENERATION."""
+"""The first OffsetCommit version that supports GROUP_ID_NOT_FOUND. Older versions return ILLEGAL_GENERATION instead."""
 
 GroupWithEpochs = ConsumerGroup | ShareGroup | StreamsGroup
 Group = ClassicGroup | GroupWithEpochs

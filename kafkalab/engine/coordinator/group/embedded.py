@@ -20,7 +20,7 @@ CONNECT_PROTOCOL_TYPE: Final = "connect"
 URL_LENGTH_MAX: Final = 300
 OWNED_PARTITIONS_FROM: Final = 1
 RACK_FROM: Final = 3
-"""The subscription version that introduced owned partitions, and the version that introduced the rack id."""
+"""The first versions of the subscription format that include the owned partitions and the rack id, respectively."""
 
 _I16 = struct.Struct(">h")
 _I32 = struct.Struct(">i")
@@ -111,7 +111,7 @@ def decode_subscription(data: bytes) -> Subscription | None:
             owned, pos = _partitions_by_topic(data, pos)
         rack_id = None
         if version >= RACK_FROM:
-            # Skip the generation.
+            # Skip the generation id field.
             pos += 4
             if _I16.unpack_from(data, pos) != (-1,):
                 rack_id, pos = _read_string(data, pos)

@@ -43,14 +43,16 @@ if TYPE_CHECKING:
     )
 
 NEW_MEMBER_JOIN_TIMEOUT_MS: Final = 300_000
-"""The join timeout for a new member, which cannot send heartbeats while its first JoinGroup request is pending. The timeout ensures that
-disconnected clients are eventually removed.
+"""The join timeout for a new member. Such a member cannot send heartbeats while its first JoinGroup request is pending, so this timeout is
+needed to remove it if it disconnects.
 """
 
 MEMBER_ID_REQUIRED_FROM: Final = 4
 """From this JoinGroup version on, a new member joins twice. The first request obtains a member id, and the second uses it."""
 SKIP_ASSIGNMENT_FROM: Final = 9
-"""The first JoinGroup version that can tell a rejoining static leader to skip computing a new assignment."""
+"""The first JoinGroup version in which the coordinator can tell the group leader to skip the assignment. This applies when the leader is a
+static member and rejoins.
+"""
 
 
 def member_name(member: ClassicMember) -> str:
@@ -59,7 +61,7 @@ def member_name(member: ClassicMember) -> str:
 
 
 def _with_reason(cause: str, note: str | None) -> str:
-    """Append the reason given by the client to the message that explains why the group is rebalancing."""
+    """Append the client's reason for the rebalance to the rebalance message."""
     return translatable("{cause} ({note})").format(cause=cause, note=note) if note else cause
 
 
@@ -270,7 +272,7 @@ class ClassicGroups:
             case GroupState.PREPARING_REBALANCE:
                 cause = translatable("member {member} rejoined").format(member=name)
             case GroupState.STABLE if group.leader_id == member.member_id:
-                # The leader rejoins to trigger a rebalance when something that affects the assignment has changed, such as topic metadata.
+                # The group leader rejoins to trigger a rebalance after a change that affects the assignment, such as new topic metadata.
                 cause = translatable("leader {member} requested a rebalance").format(member=name)
             case GroupState.COMPLETING_REBALANCE | GroupState.STABLE if not is_same:
                 cause = translatable("member {member} changed its subscription").format(member=name)

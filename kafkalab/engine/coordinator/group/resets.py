@@ -30,8 +30,8 @@ class Resets:
     def moves(
         self, commit: OffsetCommit, before: Mapping[TopicPartition, OffsetCommitValue], *, had_members: bool, now_ms: float
     ) -> list[OffsetMove]:
-        """Return the offsets that a commit has reset. The commit must come from a client that is not a group member. Return an empty list
-        if that client appears to be an ordinary consumer.
+        """Detect an offset reset in a commit from outside the group, and return the changed offsets. Return an empty list if the commit
+        appears to come from an ordinary consumer.
         """
         new = {entry.topic_partition: entry.offset for entry in commit.partitions}
         moves = [OffsetMove(*tp, before[tp].offset if tp in before else -1, offset) for tp, offset in sorted(new.items())]

@@ -169,7 +169,7 @@ class GroupCoordinator:
         :raises ApiError: when this broker cannot accept the member.
         """
         low, high = self._config.get_int("group.min.session.timeout.ms"), self._config.get_int("group.max.session.timeout.ms")
-        # Validate the timeout before checking whether this broker is the coordinator, because any broker must reject an invalid timeout.
+        # Validate the session timeout first, so that an invalid value is rejected even if this broker is not the coordinator.
         if request.group_id.strip() and not low <= request.session_timeout <= high:
             raise ApiError(Errors.INVALID_SESSION_TIMEOUT)
         self.runtime.run(self._partition_for_non_empty_id(request.group_id), lambda shard: shard.join(caller, request, respond))

@@ -44,7 +44,7 @@ shard has loaded, when every group and offset has to be reported.
 
 
 class OtherGroups(Protocol):
-    """Provides telemetry for non-classic groups."""
+    """Provides telemetry for groups that do not use the classic protocol."""
 
     def ids(self) -> Iterable[str]:
         """The ids of all groups."""
@@ -169,7 +169,7 @@ class GroupTelemetry:
         self.touch_group(group_id)
 
     def offsets_reset(self, group_id: str, moves: Iterable[OffsetMove], client_id: str) -> None:
-        """Report any offset resets made by a client from outside the group."""
+        """Report any offset resets made by a client that is not a member of the group."""
         if moves := tuple(moves):
             at_ms = float(self._clock.wall_ms())
             self._sink.emit(OffsetsReset(at_ms=at_ms, node_id=self._node_id, group_id=group_id, moves=moves, client_id=client_id))
@@ -186,8 +186,8 @@ class GroupTelemetry:
                 took_ms=took_ms,
             )
         )
-        # Mark only the groups as changed. The offsets were already marked during log replay. Deleted offsets were marked too, in case the
-        # previous coordinator never reported their deletion.
+        # Only the groups still need to be marked as changed, because replaying the log has already marked the offsets. That includes
+        # deleted offsets, since the previous coordinator may not have reported their deletion.
         self._changed_groups.update(self._group_ids())
         if self._changed_groups or self._changed_offsets:
             self._arm()

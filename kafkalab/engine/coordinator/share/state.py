@@ -20,7 +20,7 @@ class ShareState(NamedTuple):
     state_epoch: int = 0
     """The group epoch in which the state was initialized. Used to fence a partition leader that is unaware of an offset reset."""
     start_offset: int = UNSET
-    """The share partition's start offset. All earlier records have completed delivery. If it is not set, the leader uses
+    """The share partition's start offset. Delivery is complete for all earlier records. If the offset is not set, the leader uses
     ``share.auto.offset.reset``.
     """
     batches: tuple[StateBatch, ...] = ()

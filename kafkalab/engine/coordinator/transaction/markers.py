@@ -28,7 +28,9 @@ Send = Callable[[int, "WriteTxnMarkersRequest.Body", Callable[["WriteTxnMarkersR
 """Sends a WriteTxnMarkers request to a broker. The callback receives the response, or None if no response arrived."""
 
 _WRITTEN: Final = frozenset({Errors.NONE, Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT, Errors.UNSUPPORTED_VERSION})
-"""Error codes that are treated as success: either the marker was written, or the partition cannot contain transactional records."""
+"""Error codes that are treated as success. They mean that either the transaction marker was written or the partition cannot contain
+transactional records.
+"""
 _FENCED: Final = frozenset({Errors.INVALID_PRODUCER_EPOCH, Errors.TRANSACTION_COORDINATOR_FENCED})
 """Errors indicating that a newer coordinator has taken over."""
 

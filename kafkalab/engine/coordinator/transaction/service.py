@@ -78,7 +78,7 @@ class TransactionCoordinator:
         ``__transaction_state`` partition.
         """
         self._resigned_ids: list[str] = []
-        """The transactional ids from shards that have been closed since the last metadata update."""
+        """The transactional ids that belonged to the coordinator shards closed since the last metadata update."""
         self._markers = MarkerSender(clock, leader_of=self._leader_of, send=self._send_markers, on_written=self._markers_written)
         self.runtime: Final = CoordinatorRuntime(
             TRANSACTIONS_TOPIC,

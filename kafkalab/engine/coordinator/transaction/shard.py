@@ -1,11 +1,11 @@
-"""The transactional ids stored in one ``__transaction_state`` partition. The shard runs on the partition's leader.
+"""Manages the transactional ids stored in one ``__transaction_state`` partition. This coordinator shard runs on the partition's leader.
 
 A transactional id's last committed record defines its state. While a new record or the transaction markers are being written, requests for
 that id fail with CONCURRENT_TRANSACTIONS, and the client retries.
 
-AddPartitionsToTxn requests are an exception. They routinely arrive during these writes, so they are queued briefly rather than rejected.
-They arrive so early because a producer starts its next transaction as soon as the previous commit or abort is final. All partition leaders
-that the producer writes to then send AddPartitionsToTxn at the same time.
+AddPartitionsToTxn requests are queued briefly instead of being rejected, because they routinely arrive during these writes. A producer
+starts its next transaction as soon as the previous commit or abort is final. All partition leaders that the producer writes to then send
+AddPartitionsToTxn at the same time.
 
 A transaction completes in two phases. First, a prepare record makes the outcome final, even across a coordinator failover. Then markers are
 written to all of the transaction's partitions, and a second record marks the transaction as complete.
@@ -62,7 +62,7 @@ class AddedPartitions(NamedTuple):
     producer: ProducerIdAndEpoch
     partitions: frozenset[TopicPartition]
     version: int
-    """The transaction version of the client."""
+    """The transaction protocol version that the client uses."""
     answer: Callable[[Errors], None]
 
 

@@ -39,7 +39,7 @@ class TransactionTelemetry:
             self._arm()
 
     def loaded(self) -> None:
-        """Report all replayed transactional ids once the shard has loaded."""
+        """Once the shard has loaded, report every transactional id that was read from the log."""
         if self._changed:
             self._arm()
 

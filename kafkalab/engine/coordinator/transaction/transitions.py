@@ -42,8 +42,8 @@ def next_producer_of(value: TransactionLogValue) -> ProducerIdAndEpoch:
 
 
 def is_exhausted(epoch: int) -> bool:
-    """Whether the producer id has reached its last usable epoch. The highest possible epoch is not usable, because it is reserved for the
-    markers of the producer id's final transaction.
+    """Whether the producer id has reached its last usable epoch. The highest possible epoch is reserved for the markers that end the last
+    transaction with this id.
     """
     return epoch >= EPOCH_MAX - 1
 

@@ -30,7 +30,7 @@ class CleanedTransactions:
     __slots__ = ("_aborted", "_committed", "_pending", "retained")
 
     def __init__(self) -> None:
-        # A heap of aborted transactions that have not been reached yet, ordered by first offset.
+        # A heap of the aborted transactions that the cleaner has not reached yet, ordered by first offset.
         self._pending: list[tuple[int, int, AbortedTransaction]] = []
         self._aborted: dict[int, _OngoingAbort] = {}
         self._committed: set[int] = set()

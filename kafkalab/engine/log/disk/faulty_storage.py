@@ -24,7 +24,7 @@ from kafkalab.engine.log.disk.storage import Background, DataFile, Done, FileSto
 
 
 class FaultyFile(OpenableFile):
-    """A data file that tracks how many of its bytes have been synced. Opening the file checks for injected faults."""
+    """A data file that tracks how many of its bytes have been synced. An injected disk fault can prevent the file from being opened."""
 
     __slots__ = ("_faulty",)
 

@@ -145,7 +145,7 @@ _OPEN_FLAGS: Final = os.O_RDWR | os.O_APPEND | getattr(os, "O_CLOEXEC", 0) | get
 
 
 class OpenableFile:
-    """A data file on a real disk. Its descriptor is opened on demand and may be closed to make room for other files."""
+    """A data file on a real disk. Its descriptor is opened on demand, and may be closed when too many files are open."""
 
     __slots__ = ("_descriptor", "_fd", "_path", "_storage", "_truncations", "recently_used")
 

@@ -171,8 +171,8 @@ class LogLoader:
         )
         # Remove the clean shutdown marker now, so that a later crash or power failure is not mistaken for a clean shutdown.
         self._storage.remove(marker)
-        # Sync the directory so that the removed marker cannot reappear after a power failure. This also persists the directory entries of
-        # any logs that were created just before a crash.
+        # Sync the directory so that the deleted clean shutdown marker cannot reappear after a power failure. This also persists the
+        # directory entries of any logs that were created just before a crash.
         self._storage.sync_dir(directory)
         return checkpoints
 

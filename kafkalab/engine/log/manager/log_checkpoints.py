@@ -81,7 +81,7 @@ class LogCheckpoints:
             return None
 
     def high_watermarks(self, directory: Path) -> dict[TopicPartition, int]:
-        """Read the high watermarks checkpointed by the previous run.
+        """Read the high watermarks that were checkpointed before the broker restarted.
 
         :raises StorageError: if the file is invalid. The message includes the file name and line number.
         """

@@ -216,8 +216,8 @@ class LogManager:
     ) -> Log:
         """Return a partition's log, creating it if necessary.
 
-        A new log is placed in the directory requested through AlterReplicaLogDirs, if any. The second choice is the directory identified by
-        ``directory_id``, and the last resort is the directory with the fewest logs.
+        A new log is placed in the directory requested through AlterReplicaLogDirs, if any. Otherwise it goes in the directory identified by
+        ``directory_id``, or failing that, the directory with the fewest logs.
 
         :raises StorageError: if the partition's existing files belong to another topic, or if new files cannot be created.
         """
@@ -479,7 +479,7 @@ class LogManager:
         return high_watermarks
 
     def write_high_watermarks(self, high_watermarks: Mapping[TopicPartition, int]) -> None:
-        """Write the high watermark checkpoint in each log directory asynchronously."""
+        """Asynchronously write each log directory's high watermark checkpoint file."""
         self._checkpoints.write_high_watermarks(high_watermarks)
 
     # --- end ------------------------------------------------------------------------------------------

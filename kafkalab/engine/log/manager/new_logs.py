@@ -32,12 +32,14 @@ class NewLogs:
         self._unsynced: dict[Log, None] = {}
         self._syncing_count = 0
         self._is_syncing_some = False
-        # Logs that were created or renamed while their log directory was being synced, keyed by log directory. The sync in progress does
-        # not cover them, so another one is needed.
+        # Partition logs that were created or renamed during a sync of their parent directory, keyed by that directory. The sync in progress
+        # does not cover them, so another sync is needed.
         self._awaiting_dir_sync: dict[Path, list[Log]] = {}
 
     def add(self, log: Log) -> None:
-        """Sync a log that is new or was left unsynced by a crash. Appends to the log are blocked until the sync completes."""
+        """Sync a log to disk, either because it is new or because a crash left it unsynced. Appends to the log are blocked until the sync
+        completes.
+        """
         self._gate.shut(log)
         self._unsynced[log] = None
         self._start_syncs()

@@ -156,7 +156,7 @@ class LogFlusher:
             self.flush(_ignore)
 
     def _sync(self, segments: list[Segment], then: Callable[[ApiError | None], None]) -> None:
-        """Sync the segments, oldest first, followed by the directories. ``then`` is called with the error, or with None on success."""
+        """Sync the segments, oldest first, followed by the directories. The ``then`` callback receives the error, or None on success."""
         truncations, names_made = self.truncations, self.names_made
         sizes = {segment: segment.size for segment in segments}
         self._syncing.update(dict.fromkeys(segments, truncations))

@@ -25,8 +25,8 @@ class Cause(StrEnum):
 
 
 class Expired(NamedTuple):
-    """A run of consecutive segments to delete: the number of segments and the reason, such as ``retention.ms``. The number excludes older
-    segments that are already being deleted for another reason.
+    """The number of consecutive segments to delete, and the reason, such as ``retention.ms``. The number excludes older segments that are
+    already being deleted for another reason.
     """
 
     segments: int

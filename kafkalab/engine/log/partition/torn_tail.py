@@ -10,8 +10,8 @@ from kafkalab.engine.log.files.damaged_files import chunks_from
 from kafkalab.engine.record.batch import HEADER_BYTES, LENGTH_FIELD_END, MAGIC, read_header, validate
 
 _TORN_BYTES_MAX: Final = 16 * 1024 * 1024
-"""The maximum number of invalid bytes at the end of a segment that can be attributed to an interrupted append. Anything larger is treated
-as corruption and backed up.
+"""An interrupted append is assumed to leave at most this many invalid bytes at the end of a segment. If there are more, the data is treated
+as corrupt and is backed up.
 """
 
 

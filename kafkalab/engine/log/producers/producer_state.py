@@ -49,7 +49,7 @@ class ProducerState:
         self.entries: dict[int, ProducerEntry] = {}
         # Maps the first offset of each open transaction to its producer id, oldest first.
         self._open: dict[int, int] = {}
-        # The (first offset, last offset) of each completed transaction whose marker is still above the high watermark.
+        # The (first offset, last offset) of each completed transaction whose commit or abort marker is still above the high watermark.
         self._ended: list[tuple[int, int]] = []
         # For each producer id, tracks whether the transaction coordinator has confirmed that this partition is part of the producer's
         # transaction. Used only on the leader.
@@ -83,7 +83,7 @@ class ProducerState:
     def check(self, header: BatchHeader, where: object) -> BatchMetadata | None:
         """Validate the sequence number of a client batch. If the batch is a duplicate, return the metadata of the original batch.
 
-        If the producer has no epoch, duplicates are detected but skipped sequence numbers are not.
+        If the producer has no epoch, this method still detects duplicates, but does not check for gaps in the sequence numbers.
 
         :raises ApiError: INVALID_PRODUCER_EPOCH for a fenced producer, OUT_OF_ORDER_SEQUENCE_NUMBER if sequence numbers were skipped, or
             INVALID_TXN_STATE for a batch that does not belong to the producer's transaction.

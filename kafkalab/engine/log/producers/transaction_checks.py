@@ -27,8 +27,8 @@ class Verification:
     def __init__(self, epoch: int, first_sequence: int, *, adds_partition: bool, started_ms: int) -> None:
         self.epoch = epoch
         self.first_sequence = first_sequence
-        """The lowest sequence number that the producer has sent. While the batch with this number is being retried, later batches must not
-        be appended ahead of it.
+        """The lowest sequence number that the producer has sent. If the batch with this sequence number is retried, no later batch may be
+        appended before it.
         """
         self.adds_partition = adds_partition
         """Whether the coordinator adds the partition to the transaction implicitly, as it does in transaction version 2."""
@@ -36,8 +36,8 @@ class Verification:
         self.started_ms = started_ms
 
     def requested_again(self, epoch: int, first_sequence: int) -> None:
-        """Update the producer epoch and the lowest sequence number when the producer sends another batch. This method is no longer called
-        once the transaction's first batch has been appended.
+        """Update the producer epoch and the lowest sequence number when the producer sends another batch. This method is called only until
+        the transaction's first batch has been appended.
         """
         if epoch > self.epoch:
             self.epoch, self.first_sequence = epoch, first_sequence

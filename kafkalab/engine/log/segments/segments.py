@@ -58,7 +58,7 @@ class LogSegments(list[Segment]):
     # --- search ---------------------------------------------------------------------------------------
 
     def number_of(self, offset: int) -> int:
-        """Return the position in the segment list of the segment that contains the given offset."""
+        """Find the segment that contains the given offset, and return its index in the segment list."""
         return max(0, bisect_right(self, offset, key=base_offset) - 1)
 
     def use_indexes(self, segment: Segment) -> None:
@@ -135,7 +135,7 @@ class LogSegments(list[Segment]):
         return found
 
     def find(self, offset: int) -> tuple[Segment, int] | None:
-        """The segment and the position of the first batch that ends at or after an offset."""
+        """Find the first batch that ends at or after ``offset``. Return its segment and its position in that segment."""
         first = self.number_of(offset)
         self.use_indexes(self[first])
         for segment in self[first:]:

@@ -136,7 +136,7 @@ if sys.platform == "linux":
     def _finds_listener(kernel: socket.socket, client: ClientSocket) -> bool:
         """Check that socket diagnostics work by looking up the node's own listening socket, which is known to exist.
 
-        A kernel without the tcp_diag module reports every socket as missing.
+        The check is needed because a kernel without the tcp_diag module reports every socket as missing.
         """
         return _inode(kernel, ClientSocket(client.server_host, client.server_port, client.host, 0)) != 0
 

@@ -130,8 +130,8 @@ def _java_name(arguments: Sequence[str], directory: str) -> str:
             next(words, "")
         elif word.startswith("--module=") or not word.startswith("-"):
             main = AnyPath(word.removeprefix("--module=")).name
-            # A Java @argfile may already specify the main class. This word would then be an argument to the application, so use it as the
-            # process name only if it looks like a jar or a qualified class name.
+            # If a Java @argfile specifies the main class, this token is just an application argument. Use it as the process name only if it
+            # looks like a jar or a qualified class name.
             if has_argument_file and not (main.endswith(".jar") or _QUALIFIED_CLASS.fullmatch(main)):
                 break
             return _java_main_name(main, directory)

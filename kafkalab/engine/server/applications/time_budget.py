@@ -13,7 +13,7 @@ REFILL_RATE: Final = 0.1
 
 
 class TimeBudget:
-    """A token bucket that holds seconds of lookup time. Not thread-safe."""
+    """A token bucket that limits the time spent on lookups. Not thread-safe."""
 
     def __init__(self, now_s: Callable[[], float] = time.monotonic) -> None:
         self._now_s = now_s
@@ -22,7 +22,7 @@ class TimeBudget:
 
     @property
     def remaining_s(self) -> float:
-        """The time available for lookups. It is negative if the last lookup exceeded the budget."""
+        """The time that may still be spent on process lookups. It is negative if the last lookup exceeded the budget."""
         return min(BURST_S, self._balance_s + (self._now_s() - self._updated_s) * REFILL_RATE)
 
     @contextmanager

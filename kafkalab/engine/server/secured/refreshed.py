@@ -43,7 +43,7 @@ class Refreshed(Generic[T]):
         await self._first
 
     def hurry(self) -> None:
-        """Request an early refresh because the value appears to be stale."""
+        """Request an early refresh. Call this when the value appears to be stale."""
         if self._timer is not None and self._clock.now_ms() >= self._may_hurry_ms:
             self._may_hurry_ms = self._clock.now_ms() + self._pause_ms
             self._timer.cancel()

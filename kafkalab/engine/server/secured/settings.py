@@ -20,7 +20,7 @@ _ENABLED: Final = "sasl.enabled.mechanisms"
 _CLIENT_AUTH: Final = "ssl.client.auth"
 _OF_STORES: Final = ("ssl.keystore.", "ssl.key.", "ssl.truststore.")
 _PLUGINS: Final = (SERVER_HANDLER, "principal.builder.class", "ssl.engine.factory.class", "sasl.oauthbearer.jwt.validator.class")
-"""Configs that specify Java classes for authenticating clients or determining their principals."""
+"""The configs that name a Java class, which Kafka uses to authenticate clients or to determine their principals."""
 _KAFKAS_CLASSES: Final = "org.apache.kafka.common.security."
 
 

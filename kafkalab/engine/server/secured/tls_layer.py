@@ -59,7 +59,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         self._reset: OSError | None = None
         self._unsent: list[bytes] = []
         self._held: bytes | None = None
-        """The bytes buffered while the handshake is postponed. None at all other times."""
+        """The bytes received while the TLS handshake is postponed, or None if it is not postponed."""
         self._socket: asyncio.Transport
 
     def hold(self) -> None:

@@ -75,7 +75,7 @@ class _ServerConnection(LinkedConnection):
 
 
 class ZooKeeperDialler:
-    """Opens connections for one ZooKeeper client, with support for link fault injection.
+    """Opens connections for one ZooKeeper client. The connections are subject to injected network faults.
 
     :param servers: the client addresses of this cluster's ZooKeeper servers, keyed by node id.
     """
@@ -92,7 +92,7 @@ class ZooKeeperDialler:
 
     @property
     def connections(self) -> Collection[LinkedConnection]:
-        """The connections that are subject to the node's injected link faults."""
+        """The connections that are affected by network faults injected on this node."""
         return () if self._latest is None or self._latest.is_gone else (self._latest,)
 
 

@@ -83,7 +83,7 @@ class ZkAcceptedConnection(LinkedConnection):
 
     def resume_writing(self) -> None:
         self.is_full = False
-        # Deferred to avoid reentrancy: when a link fault is active, this method can be called from within a write.
+        # Defer the call to avoid reentrancy. While a network fault is active, this method can be called from within a write.
         self._links.loop.call_soon(self._conversation.proceed)
 
     def heard(self, body: bytes, *, is_handshake: bool) -> None:

@@ -1,4 +1,4 @@
-"""The base class for ZooKeeper connections, with link fault support and safe write and close methods."""
+"""The base class for ZooKeeper connections. It applies injected network faults, and provides safe write and close methods."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalab.engine.server.faulty_links import NodeLinks
 
 
 class LinkedConnection(asyncio.Protocol):
-    """A connection that supports link faults. Implements :class:`~kafkalab.engine.server.faulty_links.Subject`.
+    """A connection into which network faults can be injected. Implements :class:`~kafkalab.engine.server.faulty_links.Subject`.
 
     :param party: the id of the remote node, if the connection is outbound. For an inbound connection, pass None. The subclass must then
         override :meth:`party_of` and pass the received data to :meth:`learn_party`.
@@ -38,7 +38,7 @@ class LinkedConnection(asyncio.Protocol):
             self.transport = transport
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        # uvloop's transports do not subclass asyncio's.
+        # The cast is needed because uvloop's transports do not subclass ``asyncio.Transport``.
         self.transport = cast(asyncio.Transport, transport)
         if self._links.active:
             self._links.attach(self, is_new=True)

@@ -115,7 +115,7 @@ class ZooKeeperNode:
         self._machine.storage.set_faults(faults)
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
-        """Replace all of the node's link faults."""
+        """Replace all of the node's injected network faults."""
         self._links.set(faults)
 
     def set_clock_offset(self, offset_ms: int) -> None:
@@ -123,7 +123,7 @@ class ZooKeeperNode:
         self._machine.clock.offset_ms = offset_ms
 
     def flush_telemetry(self) -> None:
-        """Report pending gauges and captured requests now, without waiting for the next reporting interval."""
+        """Send pending telemetry and captured requests now, without waiting for the next reporting interval."""
         self._machine.clock.sample_now()
         self.capture.flush()
 

@@ -115,7 +115,7 @@ class EnsemblePeers:
 
     @property
     def connections(self) -> Collection[LinkedConnection]:
-        """The connections that are subject to the node's injected link faults."""
+        """The connections that the node's injected network faults apply to."""
         return self._open
 
     async def start(self, receiver: PeerReceiver, hosts: str | Sequence[str], port: int) -> None:

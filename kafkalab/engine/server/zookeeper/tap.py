@@ -53,8 +53,8 @@ class ZkTap:
         self._owner = owner
         self._connection = connection
         self._opened_ms = described.opened_ms if is_new else None
-        # This connection may have been captured before. Start numbering requests from a value high enough to avoid reusing numbers from the
-        # earlier capture.
+        # Capture may have been enabled for this connection before. Start the request numbers high enough that they do not collide with the
+        # numbers from that earlier capture.
         self._number = self._first_number = connection.sent_bytes
         self._waiting: deque[tuple[int | None, PackedRow]] = deque()
         """The requests that are waiting for a reply, each with the xid expected in the reply."""

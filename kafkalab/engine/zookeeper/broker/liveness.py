@@ -137,7 +137,7 @@ def plan_replicas(
 ) -> Plan:
     """Apply a broker's report of its offline and online replicas.
 
-    This information is not stored in ZooKeeper, so each new controller has to collect it again.
+    Replica status is not stored in ZooKeeper, so each new controller has to collect it again.
     """
     lost = _replica_state_changes(controller, broker_id, offline, is_offline=True)
     cause = (

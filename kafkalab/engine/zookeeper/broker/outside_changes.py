@@ -52,7 +52,8 @@ _WATCHED: Final = (
 
 
 class OutsideChanges:
-    """Watches for external znode changes while this broker is the controller. It is also a metadata publisher for the controller.
+    """Watches for znode changes made by external tools while this broker is the controller. This class is also one of the controller's
+    metadata publishers.
 
     :param on_log_dir_event: called with the id of a broker that has reported a log directory failure.
     """
@@ -77,7 +78,7 @@ class OutsideChanges:
         self._feed.start()
 
     def start(self, writer: ZnodeWriter) -> None:
-        """Start handling changes. Called when the controller becomes active."""
+        """Start handling changes that other clients make directly in ZooKeeper. Called when the controller becomes active."""
         queued, self._queued, self._writer = self._queued, {}, writer
         self._enqueue_paths(queued)
 

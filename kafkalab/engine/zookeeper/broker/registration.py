@@ -137,8 +137,8 @@ class ZnodeRegistration:
         elif reply.stat is None:
             self._refused(reply)
         elif reply.stat.ephemeral_owner != self._client.session_id:
-            # Kafka exits if another session owns the broker's znode. But after a broker is killed and restarted, the znode still belongs to
-            # the broker's previous session. Wait for that session to expire instead of exiting, so that the user does not have to restart
+            # Kafka exits if another session owns the broker's znode. However, that also happens when a killed broker restarts while its
+            # previous session is still alive. Wait for that session to expire instead of exiting, so that the user does not have to restart
             # the broker again.
             text = translatable(
                 "{path} belongs to another session: either another broker has the same id, or this broker's previous session has not "

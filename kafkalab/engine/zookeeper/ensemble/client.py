@@ -33,9 +33,7 @@ RETRY_FIRST_MS: Final = 10
 RETRY_MAX_MS: Final = 250
 """The maximum reconnect backoff. The backoff increases by one millisecond after each failed attempt."""
 WATCHES_PER_REQUEST_MAX: Final = 1_000
-"""The maximum number of watches per setWatches request. It is low enough that a request full of Kafka topic paths stays below
-``jute.maxbuffer``.
-"""
+"""The maximum number of watches per setWatches request. With Kafka's topic paths, this keeps the request size below ``jute.maxbuffer``."""
 
 _READS: Final = frozenset({OpCode.EXISTS, OpCode.GET_DATA, OpCode.GET_CHILDREN, OpCode.GET_CHILDREN2, OpCode.GET_ACL, OpCode.SYNC})
 
@@ -108,7 +106,7 @@ class ZooKeeperClient:
     Watches fire only once. Registering the same callback on the same znode again has no effect. Paths are relative to the chroot. A missing
     chroot is created unless ``makes_chroot`` is False.
 
-    :param node_id: the id of the node that owns the client, used to apply link faults.
+    :param node_id: the id of the node that owns the client. It determines which injected network faults apply.
     :raises ValueError: if ``connect`` is not a valid connection string.
     """
 

@@ -22,8 +22,8 @@ these znodes were read.
 
 
 class ControllerClaim(NamedTuple):
-    """Holds the ZooKeeper operations with which a KRaft controller takes over ``/controller``. Also holds the state that
-    ``/controller_epoch`` will have afterward.
+    """The ZooKeeper operations that a KRaft controller runs to take over ``/controller``, and the resulting state of
+    ``/controller_epoch``.
     """
 
     operations: list[ZkRequest]

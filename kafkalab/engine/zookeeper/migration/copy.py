@@ -39,8 +39,8 @@ def copy_records(tree: CopiedTree, image: MetadataImage, config: BrokerConfig, n
 
     add(map(_with_directories, reader.metadata_records(tree)))
     live = {broker_id: record for broker_id, record in reader.registered_brokers(tree).items() if elections.is_active(broker_id)}
-    # Use only the partition changes from the takeover plan. The plan would also fence brokers that have no znode. Skip that part, because a
-    # KRaft controller uses heartbeats to decide which brokers to fence.
+    # Use only the partition changes from plan_takeover(). It also fences brokers that have no znode, but a KRaft controller relies on
+    # heartbeats to decide which brokers to fence.
     add(record for record in plan_takeover(copied, elections, live, tree).records if isinstance(record, PartitionChangeRecord))
     for broker_id in filter(elections.is_active, sorted(copied.brokers)):
         add(elections.with_unfenced(broker_id))

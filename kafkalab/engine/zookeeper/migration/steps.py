@@ -1,8 +1,8 @@
 """Determines the sequence of steps for a migration and its rollback.
 
-The state of a migration is determined entirely by the nodes' metadata modes. Each step changes the mode of some nodes and restarts them.
-The nodes then update their own files and znodes. Modes are saved before the restart, so the migration can resume even if the process is
-killed.
+The state of a migration is determined entirely by each node's :class:`MetadataMode`. Each step changes the mode of some nodes and restarts
+them. The nodes then update their own files and znodes. Modes are saved before the restart, so the migration can resume even if the process
+is killed.
 
 Before each step, the caller must wait until the migration driver has reached :func:`awaited_state`. The brokers must also be online, and
 all partitions must be in sync.
@@ -53,7 +53,8 @@ def next_move_back(modes: ClusterModes) -> MigrationMove | None:
     if found := _first(modes.brokers, MetadataMode.KRAFT):
         return MigrationMove(MigrationStep.REVERT_BROKER, found, MetadataMode.MIGRATING)
     if not is_handing_back(modes) and not is_untouched(modes):
-        # Switch all controllers together. A controller left in migration mode would reclaim /controller and overwrite newer znodes.
+        # Switch all controllers out of migration mode together. A controller left in that mode would reclaim /controller and overwrite
+        # newer znodes.
         return MigrationMove(MigrationStep.HAND_BACK, tuple(modes.controllers), MetadataMode.ZOOKEEPER)
     if found := _first(modes.brokers, MetadataMode.MIGRATING):
         return MigrationMove(MigrationStep.UNREGISTER_BROKER, found, MetadataMode.ZOOKEEPER)

@@ -116,7 +116,7 @@ def owner_of(path: str) -> ConfigResource | QuotaEntityKey | None:
 
 
 def settings_value(image: MetadataImage, path: str, acls: AclsByPath) -> bytes | None:
-    """Return the data that a znode should contain according to the image, or None if the znode should not exist.
+    """Return the data that a znode should contain according to the metadata image, or None if the znode should not exist.
 
     A config znode is kept even after its last entry is removed.
     """
@@ -175,7 +175,7 @@ def _credentials(image: MetadataImage, entity: QuotaEntityKey) -> dict[str, User
 
 
 def differences(image: MetadataImage, path: str, data: bytes | None, acls: AclsByPath | None = None) -> list[MetadataRecord] | None:
-    """Return the metadata records that update ``image`` to match a znode. Return None if the znode's data cannot be parsed.
+    """Return the metadata records needed to bring ``image`` in line with a znode. Return None if the znode's data cannot be parsed.
 
     :param data: the znode's data, or None if the znode is empty or does not exist.
     :param acls: the result of :func:`acls_by_path`. Pass it to avoid recomputing it for each znode.

@@ -90,7 +90,9 @@ def broker_ids(value: Any) -> tuple[int, ...]:
 # --- the cluster -------------------------------------------------------------------------------
 
 FEATURE_VALUE: Final = to_json({"features": {}, "version": 2, "status": 1})
-"""The data of the ``/feature`` znode. Feature versioning is enabled, but a ZooKeeper-mode cluster has no finalized features."""
+"""The contents of the ``/feature`` znode. It marks feature versioning as enabled but lists no features, because a ZooKeeper-mode cluster
+has no finalized features.
+"""
 
 
 def cluster_id_value(cluster_id: str) -> bytes:

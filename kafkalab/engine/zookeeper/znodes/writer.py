@@ -59,8 +59,8 @@ class ZnodeWriter:
     ) -> None:
         self.tree = tree
         self.block_owner_id = NO_BROKER
-        """The broker that receives the next block of producer ids. The metadata image does not store this, so the caller sets it when it is
-        known.
+        """The broker that receives the next block of producer ids. The metadata image does not store this broker id, so the caller sets it
+        when known.
         """
         self._controller_epoch = controller_epoch
         self._marks = marks
@@ -122,7 +122,7 @@ class ZnodeWriter:
         self._flush()
 
     def remove_topic(self, name: str) -> None:
-        """Delete the znodes of a topic that is not in the image."""
+        """Delete the znodes for a topic that is not in the metadata image."""
         self._delete_topic(name)
         self._flush()
 

@@ -38,7 +38,7 @@ class NodeConfigs(NamedTuple):
     """The Kafka configs for a single Compose service."""
 
     settings: dict[str, str]
-    """The configs to apply, together with the container's listener configs."""
+    """The configs to apply. The container's listener configs are included too."""
     unavailable: list[str]
     """The names of the configs that were left out because they refer to a file or a host."""
 

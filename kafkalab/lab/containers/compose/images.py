@@ -11,7 +11,7 @@ _BROKERS: Final = re.compile(
 _WITH_ZOOKEEPER: Final = re.compile(r"spotify/kafka|obsidiandynamics/kafka|.*/(fast-data-dev|kafka-zookeeper|kafka-lenses-dev)")
 _TAGGED_AS_KAFKA: Final = ("apache", "bitnami", "bitnamilegacy", "bitnamisecure", "soldevelo", "ubuntu", "wurstmeister")
 _CONFLUENT_RELEASES: Final = {3: (0, 10), 4: (1, 0), 5: (2, 0), 6: (2, 6), 7: (3, 0), 8: (4, 0)}
-"""Maps each Confluent Platform major version to the Kafka version that its first release shipped with.
+"""Maps each Confluent Platform major version to the Kafka version included in its first release.
 
 Each later Confluent minor release increments the Kafka minor version by one.
 """

@@ -145,7 +145,7 @@ def _listeners_of(member: Member, settings: Mapping[str, str]) -> Iterator[_List
             continue
         container_port = bound.get(name, named).port or DEFAULT_PORT
         published = service.published(container_port)
-        # Assume that the advertised address, such as an IP address or host.docker.internal, points to the Docker host. The exception is the
+        # Assume that the advertised host (for example, an IP address or host.docker.internal) refers to the Docker host, unless it is the
         # service's own name.
         is_for_host = is_loopback(named.host) or (named.host.lower() not in service.host_names and "." in named.host)
         if is_for_host and any(0 <= named.port - first < len(ports) for ports, first in service.ports) and not published:

@@ -12,7 +12,9 @@ NAMES_SHOWN_MAX: Final = 40
 
 @dataclass(slots=True)
 class Report:
-    """Collects the lines of the Compose file report. Configs are listed by name only, because their values may be passwords."""
+    """Collects the lines of the report on an imported Compose file. Configs are listed by name only, because their values may be
+    passwords.
+    """
 
     used: list[str] = field(default_factory=list)
     ignored: dict[str, list[str]] = field(default_factory=dict)

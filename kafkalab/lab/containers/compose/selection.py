@@ -40,8 +40,8 @@ ALIASES: Final = {
 """Maps the variable names used by Debezium, Bitnami and other images to their standard equivalents."""
 _NODE_KEYS: Final = (LISTENERS, ADVERTISED, "process.roles", "advertised.host.name")
 _NODE_NAME: Final = re.compile(r"kafka([-_]?(broker|server))?[-_]?\d*", re.IGNORECASE)
-"""Matches typical broker service names. The pattern is a fallback for recognizing brokers with custom images, and is used only if no other
-broker is found in the file.
+"""Matches service names that are typically given to brokers. This fallback recognizes brokers that use custom images, and applies only if
+no other broker is found in the file.
 """
 _START_COMMAND: Final = re.compile(r"docker/(run|launch)|/run\.sh|start-kafka|entrypoint|^start$")
 """Matches the scripts that start the broker in a Kafka image."""

@@ -105,6 +105,6 @@ def ask_to_remove(context: WindowContext, acl: Acl) -> None:
 
 
 def ask_about_removal(context: WindowContext, order: Order) -> None:
-    """Ask for confirmation before a text command removes an ACL."""
+    """Ask for confirmation when the user types a command that removes an ACL."""
     asked = order.asked
     confirm(context, asked, tr("Remove ACL"), undo=call("add_acl", *asked.args, **asked.named))

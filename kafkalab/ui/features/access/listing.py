@@ -21,7 +21,7 @@ ASK_INTERVAL_S: Final = 2.0
 
 
 class AclListing(QObject):
-    """Caches the last ACL response. The cached response stays available while the cluster is unreachable."""
+    """Caches the most recently fetched list of ACLs. The cached list stays available while the cluster is unreachable."""
 
     changed = Signal()
 

@@ -1,4 +1,4 @@
-"""Describes denied requests and suggests the ACL change that would allow each."""
+"""Describes denied requests. For each request, suggests an ACL change that would allow it."""
 
 from __future__ import annotations
 

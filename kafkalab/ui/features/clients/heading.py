@@ -59,8 +59,8 @@ def application_heading(cluster: ClusterModel, application: Application | None) 
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """Return the most severe problem to show for an application. The candidates are the application's warnings and any error that it
-    received in its last minute of activity.
+    """Return an application's most severe problem. This considers its warnings, any missing responses, and any error that it received in
+    its last minute of activity.
     """
     application = cluster.applications[link.name]
     connections = [cluster.connections[key] for key in application.connections if key in cluster.connections]

@@ -53,7 +53,8 @@ def client_rows(application: Application, entries: Sequence[ClientEntry], now_ms
     rows = [row for instance in absent for row in _rows_of_summary(instance, entries, now_ms)]
     listed = {row.instance for row in rows}
     for entry in entries:
-        # Client libraries close their bootstrap connections after use. Do not list such a connection as a client that has disconnected.
+        # Client libraries close their bootstrap connections after use, so a closed bootstrap connection does not mean that a client has
+        # disconnected. Do not list it.
         is_leftover = entry.key.instance in connected and not (entry.connections or entry.writes or entry.reads)
         if entry.key.instance not in listed and not is_leftover:
             rows.append(_row_of_entry(entry, now_ms))

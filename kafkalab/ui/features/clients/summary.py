@@ -115,7 +115,7 @@ class SummaryCard(QFrame):
         row.addWidget(self.more, 0, Qt.AlignmentFlag.AlignTop)
 
     def show_lines(self, lines: list[str]) -> None:
-        """Replace the displayed summary text. The card is hidden if ``lines`` is empty."""
+        """Replace the summary text. The widget is hidden if ``lines`` is empty."""
         self._lines = lines
         hidden = max(len(lines) - LINES_SHOWN_MAX, 0)
         self.text.setText("\n".join(map(visible, lines if self._is_expanded else lines[:LINES_SHOWN_MAX])))

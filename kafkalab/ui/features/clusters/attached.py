@@ -47,7 +47,7 @@ _NEED_NODES: Final = (
 )
 _CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
 """UI actions whose names start with one of these prefixes are disabled when the cluster is read-only. As additional safeguards, each UI
-feature checks for read-only mode, and the cluster host rejects all commands.
+feature checks for read-only mode, and the backend rejects all commands.
 """
 
 

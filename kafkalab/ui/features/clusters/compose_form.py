@@ -14,7 +14,7 @@ from kafkalab.ui.widgets.form import FormDialog
 
 
 class ComposeForm(FormDialog):
-    """Reads a Compose file in the background and shows a report on its contents. The dialog returns the cluster to open."""
+    """A dialog that reads a Compose file in the background and summarizes its contents. Its result is the cluster to open."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, path: Path) -> None:
         note = tr("KafkaLab runs these services itself, without Docker. Stop their containers first, so that their ports are free.")

@@ -201,7 +201,7 @@ class RenameForm(_LibraryForm):
 
 
 class DuplicateForm(_LibraryForm):
-    """The dialog for duplicating a saved cluster. Its result is the new entry.
+    """The dialog for duplicating a saved cluster. Its result is the entry for the new cluster.
 
     If the cluster is running, it must be stopped before it can be copied. The result is then a :class:`Switch` request, and the app makes
     the copy while switching clusters.

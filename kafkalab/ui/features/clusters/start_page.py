@@ -50,7 +50,7 @@ class _Card(QPushButton):
 
 
 class StartPage(FormDialog):
-    """The start page. The current cluster keeps running until the user switches to another local cluster."""
+    """The start page. Opening it does not stop the current cluster, which runs until the user switches to another local cluster."""
 
     def __init__(self, context: WindowContext, switcher: Switcher) -> None:
         super().__init__(context.window, tr("Clusters"), tr("Open cluster"))
@@ -168,7 +168,7 @@ class StartPage(FormDialog):
             if entry.key == self._switcher.current.key:
                 self._switch(Switch(entry))  # Restart the open cluster, because the Compose file may have changed.
             else:
-                # Treat the cluster as never opened, so that it is re-created if its directory is missing.
+                # Clear the last-opened time, so that the cluster is re-created if its directory is missing.
                 self._open(replace(entry, opened_ms=0))
 
         self._ask(ComposeForm(self, self._jobs, self._switcher, path), start)

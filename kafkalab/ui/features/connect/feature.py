@@ -23,8 +23,8 @@ HELP_PAGE: Final = "connect.md#the-connect-page"
 
 
 def install(context: WindowContext) -> None:
-    """Install the Kafka Connect feature. Connect state is always queried live and has no history, so connectors and their statuses are
-    hidden while the UI shows an earlier time.
+    """Install the Kafka Connect feature. Connect state is not recorded and is always queried live, so connectors and their statuses are
+    hidden when the user rewinds.
     """
     watch = ConnectWatch(context)
     groups, corner = Chooser(tr("Worker group")), QWidget()

@@ -1,4 +1,4 @@
-"""Describes connector states and builds the header of the Connect page."""
+"""Provides the display text for connector states, and builds the header of the Connect page."""
 
 from __future__ import annotations
 

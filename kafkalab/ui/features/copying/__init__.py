@@ -1,1 +1,1 @@
-"""Copies data between the open cluster and another cluster."""
+"""The UI for copying data between the current cluster and another cluster."""

@@ -1,4 +1,4 @@
-"""Presents the leadership periods from the failover view as a table that can be sorted and exported."""
+"""Lists which broker was the leader during each period in the failover view. The table can be sorted and exported."""
 
 from __future__ import annotations
 

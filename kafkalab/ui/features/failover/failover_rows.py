@@ -1,6 +1,4 @@
-"""Chooses which partitions get their own row in the failover view when there is not enough room for all of them. Partitions whose leader
-changed take priority.
-"""
+"""Chooses which partitions get their own row if they do not all fit in the failover view. Partitions whose leader changed take priority."""
 
 from __future__ import annotations
 
@@ -18,9 +16,7 @@ fail together are replaced within milliseconds of each other.
 
 
 class Section(NamedTuple):
-    """A time interval within one leader's term. Throughout the interval, acks=all writes were either acknowledged or blocked, never
-    both.
-    """
+    """A time interval within one leader's term, during which acks=all writes were either always acknowledged or always blocked."""
 
     start_ms: float
     end_ms: float
@@ -46,11 +42,13 @@ def sections(start_ms: float, end_ms: float, waits: Iterable[Wait], now_ms: floa
 
 @dataclass(frozen=True, slots=True)
 class Rest:
-    """A summary row in the failover view. It represents all partitions that one broker led throughout the displayed time range."""
+    """A summary row in the failover view. It represents all of a broker's partitions whose leader did not change during the displayed time
+    range.
+    """
 
     leader: int
     partitions: tuple[TopicPartition, ...]
-    waits: tuple[Wait, ...]  # periods of blocked writes on these partitions, with overlaps merged
+    waits: tuple[Wait, ...]  # the periods during which writes to these partitions were blocked; overlapping periods are merged
     waiting: int  # number of partitions with blocked writes
 
 

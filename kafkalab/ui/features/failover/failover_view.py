@@ -45,10 +45,10 @@ LABELS_SHARE: Final = 0.3
 TOP: Final = 54.0
 AXIS_HEIGHT: Final = 34.0
 STEPS_FROM: Final = 300
-"""The minimum height that the view needs to show the steps of a controller failover."""
+"""The steps of a controller failover are shown only if the view is at least this tall."""
 ARRANGED_EVERY_MS: Final = 1_000.0
 """How long the row layout is cached. Recomputing the layout for every frame would take longer than painting the frame."""
-ROOMY: Final = (30.0, 50.0)  # band height, row pitch
+ROOMY: Final = (30.0, 50.0)  # the height of a timeline bar, and the distance between rows
 DENSE: Final = (18.0, 22.0)
 SMALL_BELOW: Final = 36.0
 """Use a small font if the row spacing is less than this."""
@@ -70,15 +70,16 @@ class FailoverView(TimeView):
         self.show_internal = False
         self._first_row = 0
         self._partitions: list[TopicPartition] = []
-        self._role_rows: list[RoleHistory] = []  # the rows above the partition rows
+        self._role_rows: list[RoleHistory] = []  # rows that show which node held a role over time; drawn above the partition rows
         self._rows: list[TopicPartition] = []  # partitions with their own row
-        self._summary_rows: list[Rest] = []  # the remaining partitions, grouped by leader
+        self._summary_rows: list[Rest] = []  # the partitions without their own row, grouped by leader
         self._arranged_for: object = None
         self._shows_all = False
         self._reveals: TopicPartition | None = None  # the partition to scroll into view on the next redraw
         self._dense = False
         self._pitch = ROOMY[1]
-        self._elected: list[tuple[QRectF, Moment, str]] = []  # visible bands that started with an election, and their text color
+        # The visible leader terms that began with an election, each with its text color.
+        self._elected: list[tuple[QRectF, Moment, str]] = []
         self._labels: tuple[object, QPixmap] | None = None
 
     # --- for the window ------------------------------------------------------------------------
@@ -232,7 +233,7 @@ class FailoverView(TimeView):
         self._draw_links(painter, 23 + text_width(title, title_font) + 20, right - width - 16)
 
     def _draw_links(self, painter: QPainter, left: float, right: float) -> None:
-        """Draw the links for navigating the time axis, omitting any that do not fit."""
+        """Draw the navigation links, such as *Latest incident*, omitting any that do not fit."""
         font = ui_font(tokens.FONT_SECONDARY_PX)
         links = [(tr("Latest incident"), "latest")] if self._incident_times() else []
         if self._summary_rows:
@@ -456,8 +457,8 @@ class FailoverView(TimeView):
         )
 
     def _lay_out_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, affected: int = 0) -> QRectF | None:
-        """Add one section to a band. Each band represents a leader's term, and a new section starts whenever acks=all writes become blocked
-        or unblocked.
+        """Add one section to the bar that represents a leader's term. A new section starts whenever acks=all writes become blocked or
+        unblocked.
         """
         rect = sheet.place(part.start_ms, part.end_ms, y)
         if rect is not None:

@@ -1,4 +1,6 @@
-"""Paints the colored bands that represent leadership periods in the failover view. Bands with the same style are drawn in a single call."""
+"""Paints the colored bars in the failover view that show when each node was the leader. Bars with the same style are drawn in a single
+call.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,7 @@ class _Label(NamedTuple):
 
 
 class LeadershipBands:
-    """Collects all visible bands, then paints them.
+    """Collects the visible bars of the leadership timeline, and then paints them.
 
     :param x: maps a time in ms to an x coordinate.
     :param edges: the x coordinates of the start and end of the time axis.
@@ -58,7 +60,7 @@ class LeadershipBands:
         return None if end <= left or start >= right else QRectF(start, y, max(end - start, 1.0), self._height)
 
     def add_led(self, rect: QRectF, fill: str, ink: str, texts: Sequence[str], *, is_quorum: bool = False) -> None:
-        """Add a band for a period during which there was a leader. The band is labeled with the first entry in ``texts`` that fits."""
+        """Add a bar for a period during which there was a leader. The bar is labeled with the first entry in ``texts`` that fits."""
         alpha = QUORUM_ALPHA if is_quorum else LED_ALPHA
         self._led.setdefault((fill, alpha), QPainterPath()).addRoundedRect(rect, RADIUS, RADIUS)
         text = next((text for text in texts if text_width(text, self._font) <= rect.width() - 12), "")
@@ -92,7 +94,7 @@ class LeadershipBands:
             self._words.append(_Label(rect, text, tone, font, CENTRE))
 
     def paint(self, painter: QPainter) -> None:
-        """Paint all bands."""
+        """Paint all the bars in the leadership timeline."""
         theme = self._theme
         painter.setPen(Qt.PenStyle.NoPen)
         for (fill, alpha), path in self._led.items():

@@ -31,7 +31,7 @@ class TimeView(PaintedView):
         super().__init__(model, parent)
         self.span_ms = SPAN_MS
         self.labels_width = LABELS_WIDTH
-        self._end_ms = -1.0  # the time at which the right edge stops, or -1 to keep following the current time
+        self._end_ms = -1.0  # the time shown at the right edge, or -1 to keep following the current time
         self._grip: tuple[float, float] | None = None  # mouse x and right-edge time when the drag started
         self._timer = QTimer(self)
         self._timer.setInterval(REDRAW_INTERVAL_MS)

@@ -1,1 +1,1 @@
-"""Injects and heals node, link, disk and clock faults."""
+"""Injects and clears node, network, disk and clock faults."""

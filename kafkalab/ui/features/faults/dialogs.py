@@ -1,4 +1,4 @@
-"""Dialogs for injecting network link, disk and clock faults."""
+"""Dialogs for injecting network, disk and clock faults."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ _NOTES: Final[Mapping[str, str]] = {
 
 
 class LinkFaultDialog(ChangeDialog):
-    """Asks for a link's endpoints and the fault's parameters.
+    """A dialog for choosing a network link and configuring the fault to inject on it.
 
     :param kind: one of ``isolate``, ``cut``, ``delay``, ``lose``, ``slow``.
     :param b: the second endpoint. If None, the dialog preselects "all other nodes", or the first option if that choice is not offered.
@@ -111,8 +111,8 @@ class LinkFaultDialog(ChangeDialog):
         self.figures.append(self.add_field(title, _number(title, value, least, most, suffix, decimals)))
 
     def _fill_others(self, wanted: int | None) -> None:
-        """List the choices for the link's second endpoint, omitting the first endpoint. The "all other nodes" choice is not offered when
-        "clients" is selected as the first endpoint.
+        """List the choices for the second endpoint of the network link, omitting the first endpoint. If the first endpoint is "clients",
+        also omit "all other nodes".
         """
         first = self.first.currentData()
         with QSignalBlocker(self.second):

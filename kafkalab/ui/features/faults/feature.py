@@ -1,5 +1,5 @@
 """Adds the Faults menu. Its actions apply to the selected node, and prompt for a node if none is selected. Command palette entries and
-notice buttons do not prompt, because they already specify a node.
+buttons in notifications do not prompt, because they already specify a node.
 """
 
 from __future__ import annotations
@@ -22,9 +22,7 @@ MENU: Final = "Faults"
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
 _OWN_KINDS: Final = (LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE)
 _NODE_KINDS: Final = (*_OWN_KINDS, LinkKind.PARTITION, LinkKind.REPLICA)
-"""The kinds of selection that identify a target node. Selecting a node targets that node, selecting a partition targets its leader, and
-selecting a replica targets the broker that hosts it.
-"""
+"""The kinds of item that the user can select to target a node: the node itself, a partition that it leads, or a replica that it hosts."""
 _VERBS: Final = {
     "kill": (translatable("Kill"), translatable("Kill {node}"), "Ctrl+Shift+K"),
     "stop": (translatable("Stop"), translatable("Stop {node}"), "Ctrl+Shift+S"),
@@ -46,8 +44,8 @@ _FAULTS: Final = (
 
 
 def install(context: WindowContext) -> None:
-    """Register the fault actions and the handlers for notice buttons. Also add command palette entries that target specific nodes and
-    network links.
+    """Register the fault injection actions and the handlers for the buttons in notifications. Also add command palette entries for specific
+    nodes and network links.
     """
     faults = _Faults(context)
     for verb in _VERBS:
@@ -224,8 +222,8 @@ class _Faults:
     def _why_not_selected(self, command: str) -> str:
         if (node := self._context.node) is not None:
             return self._why_not(command, node)
-        # If the selected partition or quorum has no leader, there is no node to target. Do not prompt for one, because the choices would be
-        # unrelated to the selection.
+        # If the selected partition or quorum has no leader, there is no node to inject the fault into. Do not ask the user to pick a node,
+        # because the choices would be unrelated to the selection.
         link = self._context.selection.link
         may_ask = (link is None or link.kind not in _NODE_KINDS) and self._eligible_nodes(command)
         return "" if may_ask else tr("Select a broker, a controller or a partition first.")

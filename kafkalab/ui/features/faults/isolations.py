@@ -51,7 +51,7 @@ def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Call
         ),
     ):
         ids = [node.node_id for node in nodes if node.node_id != node_id]
-        # Skip this role if it covers only one other node, or every other node. The menu already has entries for both cases.
+        # Skip this role if only one other node has it, or if all other nodes have it. The menu already has entries for both cases.
         if 1 < len(ids) < len(cluster.nodes) - 1:
             name, words = from_others if len(ids) < len(nodes) else from_all
             code = f"for node in {ids}: lab.isolate({node_id}, node)"
@@ -76,7 +76,7 @@ def isolation_entries(context: WindowContext) -> list[PaletteEntry]:
 
 
 def add_isolations(context: WindowContext, menu: QMenu, link: Link) -> None:
-    """Add the isolation submenu for the node that ``link`` resolves to."""
+    """Add the "Isolate ... from" submenu for the node that ``link`` points to."""
     node = context.node_of(link)
     if node is None or context.registry.restriction("link.cut"):
         return

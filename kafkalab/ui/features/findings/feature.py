@@ -30,7 +30,7 @@ FINDINGS: Final = "Findings"
 
 
 def install(context: WindowContext) -> None:
-    """Install the findings feature. For an attached cluster, there is no findings page and the "Clear findings" action is unavailable."""
+    """Install the findings feature. For an external cluster, there is no findings page and the "Clear findings" action is unavailable."""
     cluster = context.cluster
     context.registry.add(
         Action(

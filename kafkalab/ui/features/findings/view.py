@@ -46,7 +46,7 @@ WIDTHS: Final = (100, 280, 160, 180, 230, 90)
 
 
 class FindingsView(StageView):
-    """The Findings page. The most urgent finding is selected until the user selects a different one."""
+    """The Findings page, which lists detected problems. The most urgent problem stays selected until the user selects another."""
 
     PARTS = (Part.FINDINGS,)
 

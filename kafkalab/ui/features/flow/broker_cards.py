@@ -1,4 +1,6 @@
-"""Lays out a broker's card in the topic diagram: its state, its button, and a row for each replica. Does not use Qt."""
+"""Lays out the box that represents a broker in the topic diagram. The box shows the broker's state, a button, and a row for each replica.
+Does not use Qt.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +35,7 @@ FOLLOW: Final = "flow.follow"
 STATUS_WIDTH: Final = 104
 CHIP_WIDTH: Final = 35
 NARROW_WIDTH: Final = 420
-"""Cards narrower than this use abbreviated partition titles, to leave room for the records."""
+"""If a broker's box is narrower than this, its partition titles are abbreviated to leave room for the records."""
 CELL_GAP: Final = 4
 CELL_WIDTH_MIN, CELL_WIDTH_MAX = 56, 120
 CELLS_WITH_VALUES_MIN: Final = 3
@@ -43,9 +45,9 @@ TWO_LINE_HEIGHT_MIN, TWO_LINE_HEIGHT_MAX = 24, 30
 
 
 class BrokerCards:
-    """Adds the broker cards to a drawing. All cards share the same columns.
+    """Adds a box for each broker to a drawing. All boxes use the same column layout.
 
-    :param column: the horizontal extent of the cards, and the height of one row.
+    :param column: the horizontal extent of the boxes, and the height of one row.
     :param refusal: the reason why commands are disabled, if any.
     """
 
@@ -72,7 +74,7 @@ class BrokerCards:
         width_with_value = offset_width + measure(scene.longest_record, SMALL_STRONG) + 16
         shows_values = width_with_value * (CELLS_WITH_VALUES_MIN if fits_two_lines else 2) <= room
         self._label_of = record_words if shows_values else cell_words
-        self._two_line_height = 0.0  # 0 if cells have one line
+        self._two_line_height = 0.0  # 0 if each cell shows a single line of text
         if shows_values:
             wanted = max(wanted, width_with_value)
         elif scene.value_length and fits_two_lines:
@@ -141,8 +143,8 @@ class BrokerCards:
             self._drawing.targets.append(Target(box, link, f"{tr('broker {id}').format(id=follower.node_id)} · {follower.status}"))
 
     def _add_cells(self, row: ReplicaRow, line: Box, link: Link) -> None:
-        # Draw a gap for the records that a replica has not yet received, but only if the replica is offline or out of sync. Even a healthy
-        # follower lags briefly after each write, so drawing its gap would make the row flicker.
+        # Show a replica's missing records as a gap only if the replica is offline or out of sync. Even a healthy follower lags briefly
+        # after each write, so its row would otherwise flicker.
         has_gap = row.lag > 0 and (row.is_offline or not row.in_isr)
         gap_slots = min(1 if self._step > 90 else 2, self._slots, row.lag) if has_gap else 0
         rate_slots = min(self._slots, 1) if row.rate else 0
@@ -152,7 +154,7 @@ class BrokerCards:
         cells = row.cells[max(len(row.cells) - self._slots + gap_slots + rate_slots, 0) :]
         followed = next((cell for cell in row.cells if self._followed == (row.partition, cell.offset)), None)
         if cells and followed is not None and followed not in cells:
-            # The record that the user is tracing stays in the first slot instead of scrolling out of view.
+            # Pin the record that the user is tracing to the start of the row, so that it does not scroll out of view.
             cells = (followed, *cells[1:])
         for index, cell in enumerate(cells, rate_slots):
             self._add_cell(row, cell, Box(self._cells_x + index * self._step, line.y, self._step - CELL_GAP, line.height), link)

@@ -18,8 +18,8 @@ SEPARATE_MAX: Final = 48
 """The maximum number of topics that are drawn as individual nodes. The same limit applies separately to applications."""
 BUNDLES_MAX: Final = 12
 TROUBLED_MAX: Final = 4
-"""When similar nodes are merged, up to this many unhealthy topics are still shown individually. The same limit applies to unhealthy
-applications.
+"""When the diagram merges similarly named topics, up to this many unhealthy topics are still shown individually. The same limit applies to
+unhealthy applications.
 """
 
 
@@ -51,8 +51,8 @@ def bundled(graph: ProjectGraph) -> ProjectGraph:
 
 
 def _similar(graph: ProjectGraph, keys: Sequence[NodeId]) -> list[tuple[str, Sequence[NodeId]]]:
-    """Group nodes by name, using the first word in which the names differ. If that produces too many groups, use alphabetical ranges
-    instead.
+    """Group graph nodes by the first word that follows the common prefix of their names. If that produces too many groups, use alphabetical
+    ranges instead.
     """
     titles = {key: graph.nodes[key].title for key in keys}
     prefix = shared_prefix(titles.values())

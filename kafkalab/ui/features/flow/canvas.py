@@ -1,4 +1,4 @@
-"""The widget that displays a drawing. It repaints only the shapes that differ from the previous drawing."""
+"""The widget that displays a diagram. It repaints only the shapes that have changed."""
 
 from __future__ import annotations
 
@@ -149,7 +149,7 @@ class Canvas(ZoomablePicture):
             ring(painter, focused.adjusted(1, 1, -1, -1), tokens.RADIUS_FIELD, self.theme)
 
     def radius_of(self, button: QRectF) -> float:
-        """Return the corner radius of a hovered button's outline."""
+        """Return the corner radius of the outline that is drawn around a button on hover."""
         return tokens.RADIUS_CHIP
 
     def focusInEvent(self, event: QFocusEvent) -> None:

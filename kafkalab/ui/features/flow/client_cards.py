@@ -1,4 +1,4 @@
-"""Lays out the producer and consumer group cards of the topic diagram. Does not use Qt."""
+"""Lays out the boxes that represent producers and consumer groups in the topic diagram. Does not use Qt."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ MEMBER_GAP: Final = 6
 
 
 def _title(name: str, line: Box, measure: Measure) -> list[Text]:
-    """Fit a long name on a card by reducing the font size and, if necessary, using two lines. This avoids truncation, which could make
-    similar names look identical.
+    """Fit a long client name into its box by reducing the font size and, if necessary, using two lines. This avoids truncation, which could
+    make similar names look identical.
     """
     for font in (TITLE, STRONG):
         if measure(name, font) <= line.width:
@@ -65,7 +65,7 @@ def group_height(group: ConsumerGroup, member_height: float) -> float:
 
 
 def add_group(drawing: Drawing, group: ConsumerGroup, box: Box, member_height: float, measure: Measure) -> dict[Consumer, Box]:
-    """Add a group's card, and return the boxes of its members."""
+    """Draw a panel for a consumer group, and return the bounding box of each member."""
     is_troubled = group.tone is Tone.WARN
     remark = _lag_text(group.lag)
     head = box.inset(PADDING).line(box.y + GROUP_HEAD / 2 + 1, 22)
@@ -94,7 +94,7 @@ def _add_member(drawing: Drawing, member: Consumer, box: Box, measure: Measure) 
     inner, spacing = box.inset(10), min(box.height / 5, 10)
     top = inner.line(box.middle - spacing)
     split = top.right - measure(remark, SMALL) - 6
-    # On a narrow card, omit the committed offset instead of truncating it. The offset is still shown in the tooltip.
+    # If the client's box is too narrow, omit the committed offset instead of truncating it. The offset is still shown in the tooltip.
     detail = member.detail if measure(member.detail, SMALL) <= inner.width else member.detail.partition(" · ")[0]
     drawing.add(
         Panel(box, "raised") if member.partitions else Panel(box, "", is_dashed=True),

@@ -14,7 +14,7 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
-    """Build the tab at startup, because it is the first view that a user sees."""
+    """Add the Flow tab. The tab is built at startup, because it is the first view that a user sees."""
     tab = context.add_tab(CLUSTER, FLOW, tr("Flow"), lambda: FlowTab(context), order=5, help_page="flow.md")
     tab.facts = lambda: text_table(*cast("FlowTab", tab.content()).facts())
     tab.reserves_diagnosis_room = True

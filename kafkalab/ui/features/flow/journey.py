@@ -46,7 +46,7 @@ class Journey(NamedTuple):
         return frozenset(mark.route for step in self.steps for mark in step.marks)
 
     def replay_marks(self) -> list[Mark]:
-        """Return the animated markers for a slow-motion replay of the record's steps. The replay starts at time 0."""
+        """Return the animated markers that replay the record's path through the cluster in slow motion. The replay starts at time 0."""
         return [
             mark._replace(start_ms=index * STEP_MS, duration_ms=STEP_MS) for index, step in enumerate(self.steps) for mark in step.marks
         ]
@@ -66,7 +66,7 @@ def record_words(record: RecordCell | None) -> str:
 
 
 def value_words(record: RecordCell | None) -> str:
-    """Return a record's value, or an empty string if it has none."""
+    """Return a record's value as text, or an empty string if it has no value."""
     return "" if record is None or record.is_marker or record.value is None else text_of(record.value)
 
 
@@ -88,7 +88,7 @@ class JourneyBuilder:
         sent, appended, replicated, acknowledged, fetched, committed = map(Step, step_titles())
         middle = [replicated if is_lost else self._replicated(replicated), self._acknowledged(acknowledged)]
         if self._write is not None and self._write.acks >= 0:
-            # With acks=0 or acks=1, the broker does not wait for replication, so the acknowledgment step comes first.
+            # With acks=0 or acks=1, the broker does not wait for replication, so show the acknowledgment before the replication step.
             middle.reverse()
         if not is_lost:
             committed = self._committed(committed, groups)

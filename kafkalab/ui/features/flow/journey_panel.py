@@ -79,7 +79,9 @@ class JourneyPanel(QFrame):
         self.line.update()
 
     def show_journey(self, journey: Journey | None, replayed: int | None) -> None:
-        """Show the steps in a traced record's journey. During a slow-motion replay, ``replayed`` is the index of the current step."""
+        """Show the steps that a traced record has gone through. During a slow-motion replay, ``replayed`` is the index of the current
+        step.
+        """
         self.newest.setVisible(journey is None)
         for button in (self.replay, self.requests, self.stop):
             button.setVisible(journey is not None)

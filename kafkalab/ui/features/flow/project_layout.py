@@ -37,12 +37,12 @@ class Slot(NamedTuple):
 
 @dataclass(slots=True)
 class Placement:
-    """The positions of all nodes that have an edge."""
+    """The position of every graph node that has at least one edge."""
 
     columns: dict[Slot, int] = field(default_factory=dict)
     centers: dict[Slot, float] = field(default_factory=dict)
     chains: dict[EdgeId, list[Slot]] = field(default_factory=dict)
-    arranged: frozenset[Slot] = frozenset()  # the slots that existed when the graph was last arranged from scratch
+    arranged: frozenset[Slot] = frozenset()  # the graph items that existed when the layout was last computed from scratch
 
     @property
     def height(self) -> float:
@@ -50,8 +50,8 @@ class Placement:
 
 
 def place(graph: ProjectGraph, previous: Placement) -> Placement:
-    """Lay out a graph. Nodes normally keep the vertical positions that they had in ``previous``. The layout is recomputed from scratch once
-    the items added since the last full layout make up a third of the graph.
+    """Lay out a graph. Nodes normally keep their vertical positions from ``previous``. If a third of the items are new since the last full
+    layout, all positions are recomputed.
     """
     edges = sorted(graph.edges)
     placement = _assign_columns(edges, _back_edges(edges))

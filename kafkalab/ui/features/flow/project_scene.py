@@ -71,7 +71,7 @@ EdgeId = tuple[NodeId, NodeId]
 class ProjectGraph(NamedTuple):
     nodes: dict[NodeId, ProjectNode]
     edges: dict[EdgeId, Traffic]
-    prefix: str = ""  # omitted from topic titles
+    prefix: str = ""  # a common prefix that is omitted from the displayed topic names
 
     def only(self, kept: Collection[NodeId]) -> ProjectGraph:
         nodes = {key: node for key, node in self.nodes.items() if key in kept}
@@ -99,7 +99,7 @@ class ProjectGraph(NamedTuple):
         return found
 
     def table(self) -> tuple[list[str], list[list[str]]]:
-        """Return a row for each edge and for each node without edges."""
+        """Return the graph as a table, with a row for each edge and for each unconnected node."""
         rows = []
         for (start, end), traffic in self.edges.items():
             client, verb, topic = (end, tr("reads"), start) if start.kind == "topic" else (start, tr("writes"), end)
@@ -113,7 +113,7 @@ class ProjectGraph(NamedTuple):
 
 
 def shared_prefix(names: Iterable[str]) -> str:
-    """Return the longest prefix that all names share. The prefix must end with a separator, and must not cover any name completely."""
+    """Return the longest prefix that all names share. The prefix must end with a separator and be shorter than every name."""
     match = re.match(r".*[._-]", os.path.commonprefix([name[:-1] for name in names]))  # noqa: RUF071 - these are names, not paths
     return match[0] if match else ""
 
@@ -143,7 +143,8 @@ def project_graph(cluster: ClusterModel, connectors: Mapping[str, ConnectorSign]
     # On an external cluster, show groups instead of applications. Applications cannot be identified there, because only client ids are
     # available and unrelated applications often share a client id.
     applications = [] if cluster.attachment else list(cluster.applications.values())
-    # Exclude the producer that the UI uses to send individual records. Otherwise, each send would add a node and rearrange the graph.
+    # Hide the UI's own producer, which sends the records that the user enters. Otherwise, every record sent would add a node and rearrange
+    # the graph.
     applications = [application for application in applications if application.name != USER]
     for application in applications:
         _add_application(graph, cluster, application, topics, [finding for finding in warnings if finding.application == application.name])
@@ -242,7 +243,7 @@ def _add_group(
     application: str = "",
     rates: Mapping[str, float] | None = None,
 ) -> None:
-    """Add a group as a separate node if it reads at least one of the displayed topics.
+    """Add a graph node for a consumer group if the group reads at least one of the displayed topics.
 
     :param application: the name of the application that the group belongs to, if known.
     :param rates: the group's known read rates, keyed by topic.
@@ -262,7 +263,7 @@ def _add_group(
 
 class _GroupKind(NamedTuple):
     word: str
-    behind_ms: float  # the time lag above which the group counts as lagging
+    behind_ms: float  # the group is considered to be lagging if it is more than this many milliseconds behind
 
 
 def _group_kind(cluster: ClusterModel, group: Group) -> _GroupKind:

@@ -24,8 +24,8 @@ from kafkalab.ui.widgets.zoomable import FITTED_MIN, SCALE_MIN
 REFRESH_MS: Final = 1_000
 """The update interval for rates and lag."""
 SETTLE_MS: Final = 10_000
-"""The length of the settling period that starts when a growing graph is rearranged. During this period, every change recomputes the layout
-from scratch. This helps at startup, when a project's clients take several seconds to connect.
+"""When the graph grows and is rearranged, every further change within this time also recomputes the layout from scratch. This helps at
+startup, when the user's clients take several seconds to connect.
 """
 SMALL_PROJECT_TOPICS: Final = 8
 """If the graph has at most this many topics, idle topics are shown too."""
@@ -44,7 +44,7 @@ class ProjectView(Canvas):
         self.opened_bundle: ProjectNode | None = None
         self.shows_idle = False
         self.idle_count = 0
-        """The number of idle topics, whose visibility is controlled by ``shows_idle``."""
+        """The number of idle topics. They are displayed only if ``shows_idle`` is set."""
         self._context = context
         self._placement = Placement()
         self._drawn: object = None

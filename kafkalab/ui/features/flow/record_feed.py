@@ -1,7 +1,8 @@
 """Loads the displayed topic's records in the background.
 
-The main source is the captured requests, which show who wrote and read each record, and when. Captured requests are also available after
-rewinding and in recordings. Records that were not captured, such as records from an earlier run, are read from the replica logs.
+Most records come from the captured requests, which show who wrote and read each record, and when. These requests are also available after
+rewinding and in recordings. Records that were not captured, for example because they were written before the cluster restarted, are read
+from the replica logs.
 """
 
 from __future__ import annotations
@@ -46,7 +47,7 @@ class Query(NamedTuple):
     until_ms: float  # infinity in the live view
     missing: frozenset[LogRange]
     followed: tuple[int, int] | None
-    activity: object  # changes whenever clients may have sent new requests since the previous query
+    activity: object  # a value that changes whenever clients may have sent new requests
 
 
 class _Result(NamedTuple):

@@ -1,4 +1,4 @@
-"""Identifies the arrows of the topic diagram."""
+"""Defines identifiers for the arrows in the topic diagram."""
 
 from __future__ import annotations
 

@@ -94,7 +94,7 @@ class Text(NamedTuple):
 
 
 class Arrow(NamedTuple):
-    """A curved arrow whose tangent is horizontal at each of its points."""
+    """A curved arrow that passes horizontally through each of the given points."""
 
     points: tuple[Point, ...]
     color: str

@@ -31,7 +31,9 @@ WIDTH_MIN, WIDTH_MAX = 700, 1500
 TOP: Final = 26
 BOTTOM: Final = 6
 BADGE_ROOM: Final = 11
-"""Space above the first group for its state badge. It is always reserved, so that the cards do not move when a badge appears."""
+"""Space above the first consumer group for its state badge. It is always reserved, so that the layout does not shift when a badge
+appears.
+"""
 FAINT: Final = 0.35
 
 
@@ -40,7 +42,7 @@ class ViewState(NamedTuple):
 
     width: float
     height: float
-    form_height: float = 0  # 0 if records cannot be sent
+    form_height: float = 0  # the height of the form for sending records; 0 if sending is unavailable
     refusal: str = ""  # the reason why commands are disabled
     followed: tuple[int, int] | None = None
     followed_routes: frozenset[Route] = frozenset()

@@ -1,4 +1,4 @@
-"""The Flow tab's page for a single topic. It contains a breadcrumb, the diagram, and the steps of the record that the user is tracing."""
+"""The Flow tab's page for a single topic. It shows a breadcrumb, the diagram, and the progress of the record that the user is tracing."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, label
 from kafkalab.ui.widgets.boxes import hbox, vbox
 
 ROOMY_HEIGHT: Final = 500
-"""If the page is shorter than this, the record tracing panel is hidden until the user traces a record."""
+"""If the page height is less than this, the record tracing panel is hidden until the user traces a record."""
 
 
 class TopicPage(QWidget):

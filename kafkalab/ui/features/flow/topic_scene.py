@@ -71,7 +71,7 @@ class TopicScene(NamedTuple):
     brokers: tuple[Broker, ...] = ()
     groups: tuple[ConsumerGroup, ...] = ()
     key_length: int = 0  # The length of the longest key seen so far. This determines the cell width.
-    value_length: int = 0  # the longest value seen so far
+    value_length: int = 0  # the length of the longest value seen so far
     longest_record: str = ""  # the longest key-value pair seen so far; determines whether values fit in the cells
 
     @property
@@ -109,7 +109,7 @@ def record_rate(topic: Topic) -> float:
 def brokers_of(
     cluster: ClusterModel, topic: Topic, find: FindRecord, *, has_rates: bool, followed: tuple[int, int] | None = None
 ) -> tuple[Broker, ...]:
-    """Describe the brokers that host a topic. If the topic has too many partitions, healthy partitions are omitted first."""
+    """Describe the brokers that host a topic. If the topic has too many partitions to show, unhealthy partitions take priority."""
     followed_partition, followed_offset = followed or (-1, -1)
     partitions = topic.sorted_partitions
     partitions.sort(
@@ -153,7 +153,7 @@ def _broker(cluster: ClusterModel, node_id: int, rows: list[ReplicaRow]) -> Brok
     else:
         command = "resume" if node.state is NodeState.PAUSED else "kill"
     cut_from = _cut_from(cluster, node_id)
-    # When one node is isolated, all of its peers also lose a link. Show the fault only on the isolated node, not on its peers.
+    # When a node is isolated, each of its peers also has a broken connection to it. Show the fault only on the isolated node.
     is_cut_off = any(other == CLIENTS or len(_cut_from(cluster, other)) <= len(cut_from) for other in cut_from)
     sign = _LINK_CUT if is_cut_off and node.state is NodeState.IN_SERVICE else NODE_SIGNS[node.state]
     return Broker(node_id, node.title, node.address, sign, command, node.is_down, cut_from, tuple(rows))

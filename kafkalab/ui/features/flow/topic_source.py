@@ -70,7 +70,7 @@ class TopicSource:
         return self._context.player.at_ms if self._context.is_past else inf
 
     def update(self) -> None:
-        """Rebuild the diagram's content and the steps of the traced record."""
+        """Rebuild the diagram's content, including the path of the record being traced."""
         cluster, feed = self._context.cluster, self._feed
         if (topic := cluster.topics.get(self.name)) is None:
             self.scene, self.journey = TopicScene(), None
@@ -79,8 +79,8 @@ class TopicSource:
         rate = record_rate(topic)
         batches = batch_rate(writes, cluster.now_ms) if writes else rate
         load = max(rate / READABLE_RATE_MAX, batches / BATCHES_PER_SECOND_MAX)
-        # Use a lower threshold for leaving throughput mode than for entering it. Otherwise, a rate near the threshold would make the
-        # diagram flicker.
+        # Under high load, the diagram shows rates instead of individual records. It switches back at a lower threshold, so that it does not
+        # flicker when the load is near the limit.
         self.shows_throughput = load > (0.7 if self.shows_throughput else 1) or cluster.attachment is not None
         has_keys = not self.shows_throughput or not self._context.player.pace
 
@@ -132,8 +132,8 @@ class TopicSource:
         is_lost = 0 <= followed.epoch < replica.leader_epoch and (not is_written or epoch > followed.epoch)
         if not is_lost:
             if not is_written:
-                # The record is not in the log yet. Either the app was rewound to before the write, or the broker has not reported the
-                # record.
+                # The record is not in the log yet. Either the user has rewound to a time before the write, or the broker has not reported
+                # the record.
                 return None
             followed.record = followed.record or find(partition, replica, followed.offset)
         builder = JourneyBuilder(self._context.cluster, partition, followed.offset, followed.record, self._feed.trace.until(self._until_ms))

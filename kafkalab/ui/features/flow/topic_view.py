@@ -40,7 +40,8 @@ _PARTS: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.FAU
 class TopicView(Canvas):
     """Shows the producers, replicas and consumers of one topic."""
 
-    journey_changed = Signal(object, object)  # (Journey or None, index of the step being replayed or None)
+    # Arguments: the traced record's ``Journey`` and the index of the step being replayed. Either can be None.
+    journey_changed = Signal(object, object)
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context.cluster, tr("Producers, partitions and consumers"))

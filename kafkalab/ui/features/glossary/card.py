@@ -1,4 +1,4 @@
-"""The glossary card, which explains a term in two sentences and links to the related lesson."""
+"""The glossary popup, which explains a term in two sentences and links to the related lesson."""
 
 from __future__ import annotations
 
@@ -20,26 +20,26 @@ from kafkalab.ui.widgets.term_places import TermRequest
 WIDTH: Final = 360
 GAP: Final = 4
 REACH: Final = 12
-"""The glossary card stays open while the mouse is within this many pixels of the term. This lets the user move the mouse from the term to
-the card.
+"""The glossary popup stays open while the mouse is within this many pixels of the term. This lets the user move the mouse from the term to
+the popup.
 """
 LOOK_MS: Final = 200
 
 
 class TermLink(NamedTuple):
-    """The target of a card's link."""
+    """A clickable link in the glossary popup."""
 
     words: str
     follow: Callable[[], object]
 
 
 def card_of(window: QWidget) -> TermCard:
-    """Return the window's single glossary card."""
+    """Return the glossary popup. Each window has only one."""
     return window.findChild(TermCard, options=Qt.FindChildOption.FindDirectChildrenOnly) or TermCard(window)
 
 
 class TermCard(QFrame):
-    """The glossary card. It is an overlay widget rather than a tooltip, so that its link can be clicked."""
+    """The popup that explains a glossary term. It is an overlay widget rather than a tooltip, so that the user can click its link."""
 
     def __init__(self, window: QWidget) -> None:
         super().__init__(window)
@@ -60,7 +60,7 @@ class TermCard(QFrame):
         self._watch.timeout.connect(self.close_if_left)
 
     def explain(self, term: GlossaryTerm, lead: TermLink | None, asked: TermRequest) -> None:
-        """Show a term's card next to the requesting widget."""
+        """Show a term's definition in a popup next to the widget that requested it."""
         _, widget, area, remark, focus = asked
         if self._has_keyboard and not focus:
             return
@@ -87,9 +87,7 @@ class TermCard(QFrame):
             announce(self, f"{term.name}. {term.text} {self.link.text()}")
 
     def _place(self) -> None:
-        """Place the card above the term if there is room. This keeps the card from covering table rows when the term is in a column
-        header.
-        """
+        """Prefer to place the definition popup above the term. Below a column header, the popup would cover the table rows."""
         room, area = self._window.rect().adjusted(GAP, GAP, -GAP, -GAP), self._area
         width = min(WIDTH, room.width())
         height = self._column.totalHeightForWidth(width)
@@ -98,8 +96,8 @@ class TermCard(QFrame):
         self.setGeometry(max(room.left(), left), max(room.top(), min(top, room.bottom() - height)), width, height)
 
     def close_if_left(self) -> None:
-        """Close the glossary card if its term is no longer visible, or if the user has left the card. For a card with keyboard focus,
-        leaving means moving the focus elsewhere. Otherwise, it means moving the mouse away.
+        """Close the glossary popup if its term is no longer visible. Also close it when it loses keyboard focus or, if it does not have the
+        focus, when the mouse moves away.
         """
         if self._has_keyboard:
             is_wanted = self._window.focusWidget() is self
@@ -133,7 +131,7 @@ class TermCard(QFrame):
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Follow the link when Return is pressed, and close the card on Escape."""
+        """Follow the link when Return is pressed, and close the popup on Escape."""
         if event.key() in PRESS_KEYS:
             self._open_link()
         elif event.key() == Qt.Key.Key_Escape:
@@ -142,5 +140,5 @@ class TermCard(QFrame):
             super().keyPressEvent(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Close the card, because the click was probably meant for the widget underneath."""
+        """Close the glossary popup, because the click was probably meant for the widget underneath."""
         self._close()

@@ -1,4 +1,4 @@
-"""Adds the glossary to the Help menu, and adds the glossary terms to the command palette. Also links each glossary card to the related
+"""Adds the glossary to the Help menu, and adds the glossary terms to the command palette. Also links each term's definition to the related
 lesson.
 """
 
@@ -20,7 +20,7 @@ from kafkalab.ui.widgets.term_places import TermGuide, TermRequest, show_term
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. The card is created on first use."""
+    """Install the glossary feature. The popup that shows definitions is created on first use."""
     TermGuide(context.window).asked.connect(partial(_show_card, context))
     context.palette_sources.append(partial(_palette_entries, context))
     page = glossary_page(current_language())
@@ -30,7 +30,7 @@ def install(context: WindowContext) -> None:
 def _show_card(context: WindowContext, asked: TermRequest) -> None:
     window = asked.widget.window()
     if (term := glossary(current_language()).get(asked.term_id)) is not None:
-        # Omit the link in a modal dialog, because the dialog would block whatever the link opens.
+        # Omit the hyperlink in a modal dialog, because the user could not interact with the linked page while the dialog is open.
         card_of(window).explain(term, None if window.isModal() else _related_link(context, term), asked)
 
 

@@ -85,8 +85,8 @@ def install(context: WindowContext) -> None:
     tab = context.add_tab(
         GROUP, "in_flight", tr("Records in flight"), in_flight, order=7, help_page="share-groups.md#inspect-a-share-group"
     )
-    # The tab is unavailable for an attached (external) cluster. Only partition leaders track in-flight records, and no Kafka API exposes
-    # those records.
+    # The tab is unavailable for an external cluster. Only partition leaders track in-flight records, and no Kafka API exposes those
+    # records.
     tab.is_offered = lambda: (group := chosen()) is not None and group.is_share_type and context.cluster.attachment is None
     _GroupActions(context, chosen).register()
 

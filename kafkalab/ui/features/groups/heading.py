@@ -29,7 +29,9 @@ def group_heading(context: WindowContext, group: Group | None) -> Heading:
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """Diagnose why a group is not making progress. Checks cluster faults first, then findings, then the group's state."""
+    """Diagnose why a group is not making progress. Checks for cluster faults first, then for detected client problems, and finally checks
+    the group's state.
+    """
     group, why = cluster.groups[link.name], NoticeAction(tr("Why?"), "why", link)
     return most_severe(
         _diagnose_fault(cluster, group, why), Diagnosis.of_finding(of_group(cluster, link.name)), _diagnose_state(cluster, group, why)

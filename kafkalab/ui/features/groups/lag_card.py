@@ -82,7 +82,7 @@ class StepChart(QWidget):
         self.update()
 
     def set_steps(self, steps: Sequence[Step]) -> None:
-        """Replace the curve."""
+        """Replace the data points in the lag chart."""
         if steps != self.steps:
             self.steps = steps
             self.update()

@@ -25,7 +25,7 @@ class Span(NamedTuple):
     """A time span in the rebalance timeline. An infinite start or end means that the span extends beyond the recorded period."""
 
     member: str
-    """The group member that this span belongs to. Empty if the span represents partitions without an owner."""
+    """The group member that this time span belongs to. Empty for a period during which partitions had no owner."""
     kind: Literal["holds", "waits", "silent", "unowned"]
     start_ms: float
     end_ms: float
@@ -50,7 +50,7 @@ def member_names(names: Mapping[str, str]) -> dict[str, str]:
 
 def _names_in(rebalance: Rebalance) -> dict[str, str]:
     steps = (*rebalance.before.values(), *(step for _, step in rebalance.steps))
-    # Take each member's name from its first step in the rebalance, because the last step may not include the name.
+    # Take each member's name from its first rebalance event, because its last event may not include the name.
     return member_names({step.member_id: step.name for step in reversed(steps)})
 
 
@@ -65,7 +65,9 @@ def cause_of(rebalance: Rebalance) -> str:
 
 
 def spans_of(rebalance: Rebalance) -> list[Span]:
-    """Return each member's spans, sorted by member name, followed by the spans for unowned partitions."""
+    """Return the time intervals to draw for a rebalance. Each member's intervals come first, sorted by member name, followed by the
+    intervals in which partitions had no owner.
+    """
     return _Analysis(rebalance).spans()
 
 
@@ -119,8 +121,8 @@ class _Analysis:
             yield Span(name, "silent", since_ms, until_ms, tr("no heartbeat, but still a member"))
 
     def _join_spans(self, member_id: str) -> Iterator[Span]:
-        """Yield the periods in which a member waits under the classic protocol. The member first waits for all other members to join or
-        leave. It then waits for the leader's assignment.
+        """Yield the periods that a member spends waiting during a classic protocol rebalance. The member first waits for all other members
+        to join or leave. It then waits for the leader's assignment.
         """
         name = self._names[member_id]
         for start_ms, end_ms, is_joining in self._periods(member_id, lambda step: step.phase == "joining"):

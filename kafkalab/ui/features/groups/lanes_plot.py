@@ -1,4 +1,4 @@
-"""Draws a rebalance as a timeline. Each member has a horizontal lane, and an extra lane shows the partitions without an owner."""
+"""Draws a rebalance as a timeline. Each member has its own row, and an extra row shows the unassigned partitions."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ _RIGHT: Final = Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight
 
 
 class _LaneRow(NamedTuple):
-    title: str  # empty except in the first row of a lane
+    title: str  # empty if this row continues the previous row
     spans: list[Span]
 
 
 def span_words(span: Span) -> str:
-    """A span's label, including its duration if measured."""
+    """The label for a time span in the timeline. It includes the duration, if that was measured."""
     length_ms = span.end_ms - span.start_ms
     return f"{format_ms(length_ms)} · {span.words}" if span.kind != "holds" and isfinite(length_ms) else span.words
 
@@ -47,7 +47,7 @@ def lane_name(span: Span) -> str:
 
 
 def _rows(spans: Sequence[Span]) -> list[_LaneRow]:
-    """Arrange time spans into rows. A member's spans share a row unless they overlap. Each span during which partitions had no owner gets
+    """Arrange time spans into rows. A member's spans share a row unless they overlap. Each span that represents unassigned partitions gets
     its own row.
     """
     rows = []
@@ -63,7 +63,7 @@ def _rows(spans: Sequence[Span]) -> list[_LaneRow]:
 
 
 class LanesPlot(QWidget):
-    """The rebalance plot. The time axis is scaled so that the period from the first step to the last fills the width."""
+    """The chart of a rebalance. The time axis spans from the first step of the rebalance to the last."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__()
@@ -73,7 +73,7 @@ class LanesPlot(QWidget):
         self.setAccessibleName(tr("Rebalance timeline"))
 
     def show_spans(self, spans: Sequence[Span], began_ms: float) -> None:
-        """Replace the displayed spans."""
+        """Replace the time intervals shown in the rebalance timeline."""
         self._rows, self._began_ms = _rows(spans), began_ms
         self._first_ms = min([began_ms, *(span.start_ms for span in spans if span.start_ms > -inf)])
         self.setMinimumHeight(AXIS_HEIGHT + ROW * len(self._rows))

@@ -70,7 +70,7 @@ class GroupsView(StageView):
         self._group_id = self._selected_id = ""
         self._lag: LagPlot | None = None
         self._diagrams: dict[str, StateDiagram] = {}
-        """Keyed by group type."""
+        """The state diagrams, keyed by group type."""
 
         self._diagram_place = QVBoxLayout()
         self._diagram_place.setContentsMargins(0, 0, 0, 0)

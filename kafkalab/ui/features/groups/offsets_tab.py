@@ -46,7 +46,7 @@ class OffsetRow(NamedTuple):
     committed: int
     new: int
     log: range
-    done: int = 0  # For share groups, the number of completed offsets at or after the committed offset.
+    done: int = 0  # for share groups, the number of records at or after the committed offset whose delivery is complete
 
     @property
     def shift(self) -> int:
@@ -143,7 +143,7 @@ class OffsetsTab(StageView):
         context.undo.replayed.connect(self._read_form)
 
     def apply(self, changes: ChangeSet) -> None:
-        """Apply model changes. A pending reset runs even while the tab is hidden."""
+        """Apply model changes. A pending offset reset runs even while the tab is hidden."""
         if not self._context.is_past:
             self._start_pending_resets()
         super().apply(changes)
@@ -213,7 +213,7 @@ class OffsetsTab(StageView):
         self.close_button.setEnabled(not is_waiting)
         for column in _PREVIEW_COLUMNS:
             self.table.setColumnHidden(column, not is_form_open)
-        # Hide the buttons until the user specifies a reset. This leaves room for the log view on a small screen.
+        # Hide the buttons until the user chooses how to reset the offsets. This leaves room for the log view on a small screen.
         self._button_row.setVisible(bool(self._reset or self._problem or self._done or not group))
         self._tool_row.setVisible(bool(self.tool_line.words()))
         self.form.setEnabled(not is_waiting and not self._context.is_past)

@@ -68,7 +68,7 @@ class GroupsOverview(StageView):
         stage_column(self).addWidget(self.panel)
 
     def refresh(self) -> None:
-        """Show the current values."""
+        """Update the table and the summary line with the current state of the groups."""
         super().refresh()
         groups = list(self._cluster.groups.values())
         summary = (

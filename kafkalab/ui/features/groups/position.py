@@ -78,7 +78,7 @@ class PositionTab(OffsetsTab):
         self.panel.setVisible(bool(self.picture.scene.lanes))
 
     def facts_table(self) -> QAbstractItemModel:
-        """The offsets table, extended with the log view's details for each partition."""
+        """The offsets table, with an extra column that describes what the log view shows for each partition."""
         (headers, rows), ((*_, heading), lanes) = table_of(self.table.model()), self.picture.facts()
         shown = {partition: words for partition, _, words in lanes}
         return text_table([*headers, heading], [[*row, shown.get(row[0], "")] for row in rows])

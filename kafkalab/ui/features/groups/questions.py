@@ -1,4 +1,4 @@
-"""Confirmation dialogs for text commands that overwrite a group's offsets, remove its members or delete the group."""
+"""Confirmation dialogs that appear when the user types a command to overwrite a group's offsets, remove its members or delete it."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Fetches the timestamp of the record at each committed offset, so that lag can be shown as a duration. Fetching happens only while groups
-are visible.
+"""Fetches the timestamp of the record at each committed offset, so that lag can be shown as a duration. Timestamps are fetched only while
+consumer groups are on screen.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ Place = tuple[str, TopicPartition]
 
 
 class RecordTimes(QObject):
-    """Periodically fetches the timestamp of the record at each committed offset, to compute the time lag. If a poll fails, the UI estimates
-    the time lag from its own observations until the next poll.
+    """Polls the timestamp of the record at each committed offset, to compute lag in units of time. If a poll fails, the UI falls back to an
+    estimate until the next poll.
     """
 
     def __init__(self, context: WindowContext) -> None:

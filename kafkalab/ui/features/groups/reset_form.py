@@ -100,8 +100,8 @@ class ResetForm(QWidget):
         self.clear()
 
     def clear(self) -> None:
-        """Restore the form's initial state, which specifies no offset reset: the option to reset by time is selected, but the time field is
-        empty.
+        """Restore the form's initial state: reset by time, with an empty time field. In this state, the form does not change any
+        offsets.
         """
         self.kinds["time"].setChecked(True)
         self.field.clear()

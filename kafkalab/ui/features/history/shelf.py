@@ -1,4 +1,4 @@
-"""Shows the scenarios as cards. Clicking a card runs the scenario and opens its recording."""
+"""Shows a tile for each simulator scenario. Clicking a tile runs the scenario and opens the resulting recording."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from kafkalab.ui.widgets.tiles import Tile, TileSections
 
 
 class ScenarioShelf(QWidget):
-    """The scenario cards. A card is disabled while its scenario is running."""
+    """Shows a clickable tile for each scenario. A tile is disabled while its scenario is running."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__()

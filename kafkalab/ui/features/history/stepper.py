@@ -12,8 +12,8 @@ from kafkalab.ui.features.history.steps import RecordedScenario
 READING_MS: Final = 4_000
 """How long automatic playback pauses at each step."""
 GLIDE_FRAMES: Final = 45
-"""The number of frames per transition between steps. The time between steps ranges from a millisecond to a minute, so a fixed playback
-speed would not work.
+"""The number of animation frames for moving from one step to the next. A fixed playback speed would not work, because steps can be anywhere
+from a millisecond to a minute apart.
 """
 
 
@@ -25,7 +25,7 @@ class Stepper(QObject):
     changed = Signal()
     """Emitted when the current step changes, or playback starts or stops."""
     arrived = Signal()
-    """Emitted when the stepper has moved playback to a step. Not emitted when the user seeks manually."""
+    """Emitted when this object has moved the playback position to a scenario step. Not emitted when the user seeks manually."""
 
     def __init__(self, player: Player, recorded: RecordedScenario) -> None:
         super().__init__(player)

@@ -36,15 +36,15 @@ class RecordedScenario:
 
 
 def recorded_scenario(recording: Recording) -> RecordedScenario | None:
-    """Extract the scenario from a recording. Returns None if the recording has no verdict or no steps, or if this KafkaLab version does not
-    know the scenario.
+    """Extract the scenario from a recording. Returns None if the recording has no steps or no final result, or if the scenario does not
+    exist in this KafkaLab version.
     """
     steps: list[RecordedStep] = []
     for frame in recording.frames():
         for event in frame.events:
             if isinstance(event, ScenarioStepped):
-                # Use the timestamp of the recorded frame. Several steps can share a simulated time, but their frames have different
-                # timestamps.
+                # Use the timestamp of the recording frame rather than the simulated time. Several steps can occur at the same simulated
+                # time, but their frames have different timestamps.
                 steps.append(RecordedStep(frame.at_ms, event.text, event.sight))
             elif isinstance(event, ScenarioEnded) and steps and (scenario := find(event.scenario_id)) is not None:
                 return RecordedScenario(scenario, (*steps, RecordedStep(frame.at_ms, "", steps[-1].sight)), event.violation)

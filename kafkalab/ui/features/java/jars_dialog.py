@@ -65,7 +65,7 @@ class NoJavaDialog(FormDialog):
 
 
 class JarsDialog(FormDialog):
-    """Offers to download the jars. The dialog is accepted once the jars are available."""
+    """Offers to download the jars. The dialog closes with ``accept()`` once the jars are available."""
 
     def __init__(self, context: WindowContext, need: JarsNeed) -> None:
         note = tr("The JARs are downloaded once from {server}, verified against known checksums, and stored in {folder}.")

@@ -51,8 +51,8 @@ COLUMNS: Final[tuple[Column[JavaProgram], ...]] = (
 
 
 class JavaView(StageView):
-    """The Java processes tab. The table is updated from the model. While the log pane is visible, the tab polls the running cluster for log
-    output.
+    """The "Java processes" tab. The table is updated from the model. While the log pane is visible, the tab polls the running cluster for
+    log output.
     """
 
     PARTS = (Part.JAVA,)
@@ -171,8 +171,8 @@ class JavaView(StageView):
         """Update the log by appending, which is fast and preserves the scroll position and selection."""
         self.log.setPlaceholderText(why_none)
         before, self._lines = self._lines, lines
-        # The cluster drops the oldest lines of a long log, so the new text may start partway through the displayed text. Find where the two
-        # overlap.
+        # The oldest lines of a long process log are dropped, so the new text may start partway through the displayed text. Find where the
+        # two overlap.
         starts = (at for at, line in enumerate(before) if [line] == lines[:1] and before[at:] == lines[: len(before) - at])
         if (start := next(starts, None)) is None:
             self._show_lines()

@@ -19,7 +19,9 @@ PANELS: Final[Mapping[str, frozenset[str]]] = {
     "segments.panel": frozenset({"segments", "roll", "clean"}),
     "records.query": frozenset({"field"}),
 }
-"""Maps a panel's object name to its controls. The whole panel is hidden unless the lesson step needs one of those controls."""
+"""Maps a panel's Qt object name to the controls in the panel. The panel is shown only if the current lesson step needs one of those
+controls.
+"""
 
 
 class ControlFilter(QObject):

@@ -1,4 +1,4 @@
-"""Adds the Learn page, its sidebar rows, and palette entries for the lessons."""
+"""Adds the Learn page, its sidebar rows, and command palette entries for the lessons."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ HELP_PAGE: Final = "lessons.md#in-the-app"
 
 
 def install(context: WindowContext) -> None:
-    """Add the page, except when viewing a recording."""
+    """Add the lessons page, unless the app is showing a recording."""
     if not context.has_cluster:
         return
     course = lessons_of(context)
@@ -93,8 +93,8 @@ def _rows(course: LessonCourse) -> list[Place]:
 
 
 def _show_card(context: WindowContext, link: Link) -> None:
-    """Show a lesson's card without starting the lesson. Selecting a row must not start a lesson, or the user could abort the current lesson
-    just by pressing an arrow key in the sidebar.
+    """Show a lesson's summary without starting the lesson. If selecting a row started a lesson, an arrow key press in the sidebar could
+    abort the current one.
     """
     if link.kind is LinkKind.PLACE and link.name == LEARN and link.other_id >= 0:
         from kafkalab.ui.features.learn.shelves import Shelf

@@ -47,8 +47,8 @@ class GuidedRun(Protocol):
 
 
 class Guide(QObject):
-    """Updates the UI as a lesson progresses. The caller must pass each state update from the lesson run to :meth:`show_view`, in the Qt
-    thread.
+    """Updates the UI as a lesson progresses. The caller must pass each state update from the :class:`LessonRun` to :meth:`show_view`, in
+    the Qt thread.
     """
 
     leave_asked = Signal()
@@ -84,15 +84,15 @@ class Guide(QObject):
         self._add_menu()
 
     def show_view(self, view: LessonView) -> None:
-        """Update the UI from the latest state of the lesson run."""
+        """Update the UI to show the current state of the lesson."""
         before, self.view, step = self.view, view, view.step
         is_ready = view.phase not in (Phase.PREPARING, Phase.BROKEN)
         is_new = is_ready and (before is None or before.phase is Phase.PREPARING or before.index != view.index)
         has_ended = step.is_done and not is_new and before is not None and not before.step.is_done
         if all(step.is_done for step in view.steps) and (has_ended or is_new):
             self._finish()
-        # The running lesson does not provide its introduction until setup has finished. Supply the introduction here, so that the learner
-        # can read it while waiting.
+        # ``view.intro`` is empty until the lesson's setup has finished. Fill it in here, so that the learner can read the introduction
+        # while waiting.
         self.panel.show_view(view if view.intro else replace(view, intro=self._intro))
         self._rebuild()
         self._filter_controls()
@@ -163,7 +163,9 @@ class Guide(QObject):
             self.pointer.point_at(view.step.point.split(), subject_of(view.step.page))
 
     def _on_link_clicked(self) -> None:
-        """Handle a click on the panel's link: trigger the highlighted action if there is one, and otherwise return to the step's page."""
+        """Handle a click on the link in the lesson panel. If the lesson is highlighting a UI action, trigger it. Otherwise, return to the
+        page for the current step.
+        """
         target = self.pointer.target
         if target is None or target.action is None:
             self._show_step()
@@ -171,7 +173,7 @@ class Guide(QObject):
             target.action.trigger()
 
     def _prefill_dialog(self, action_id: str, *_: object) -> None:
-        """If the current lesson step highlights the action that just opened a dialog, prefill that dialog."""
+        """Prefill the dialog that just opened, if it belongs to the action that the current lesson step highlights."""
         if self.view is None or (step := self.view.step).is_done:
             return
         if (command := step.prefill) is not None and ACTION_IDS.get(step.point.partition(" ")[0]) == action_id:
@@ -281,7 +283,7 @@ class Guide(QObject):
         assert self.view is not None and self.view.step.replay is not None, "the action needs a moment"
         self._show_step(stays=True)
         if self._context.stage.tab.asks_cluster:
-            # The current tab shows only live data and cannot be rewound, so switch to the cluster map for the replay.
+            # The current tab shows only live data and cannot be rewound, so show the replay on the cluster map instead.
             show_sight(self._context, ["map"])
         self._replay.play(*self.view.step.replay)
 

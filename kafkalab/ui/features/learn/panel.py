@@ -44,7 +44,7 @@ class LessonPanel(QWidget):
         self.edits: dict[str, str] = {}
         """The values that the learner has entered in the current step's form."""
         self.dismissed: Text = ()
-        """The warning that the learner has dismissed, if any. Such warnings report an unexpected result."""
+        """The text of the "unexpected result" warning that the learner has dismissed, if any."""
         self._way = ""
         self._way_button: WrappingButton | None = None
         self._way_label = label()
@@ -80,7 +80,7 @@ class LessonPanel(QWidget):
         return view.step.form if view is not None and view.phase is Phase.WORKING and not view.step.is_done else None
 
     def show_view(self, view: LessonView) -> None:
-        """Show the current state of the lesson run."""
+        """Show the current state of the running lesson."""
         before, self.view = self.view, view
         if before is None or before.index != view.index:
             self.hints, self.choice = 0, None
@@ -100,7 +100,7 @@ class LessonPanel(QWidget):
         self._follows_card = True
 
     def show_navigation_path(self, way: str) -> None:
-        """Show the navigation path to the highlighted control."""
+        """Tell the learner how to navigate to the highlighted control."""
         self._way = way
         if self._way_button is not None:
             text = way or tr("Show the page for this step")
@@ -108,7 +108,7 @@ class LessonPanel(QWidget):
             self._way_button.setAccessibleName(text)
 
     def rebuild(self) -> None:
-        """Rebuild the list of steps, adding a button for each action that is currently enabled."""
+        """Rebuild the list of lesson steps, adding a button for each action that is currently enabled."""
         if (view := self.view) is None:
             return
         self.card = self._way_button = None
@@ -196,8 +196,8 @@ class LessonPanel(QWidget):
         return frame
 
     def _button(self, name: str, role: str = "") -> QPushButton:
-        """Create a button for an action. The button stays enabled even if the action is disabled later. If the button were disabled while
-        it had the focus, Qt would move the focus to *Start again*.
+        """Create a button for an action. The button stays enabled even if the action is disabled later, because disabling a focused button
+        would make Qt move the focus to the *Start again* button.
         """
         action = self._context.registry[name]
         button = QPushButton(action.text(), autoDefault=True)

@@ -1,5 +1,5 @@
-"""Guides the learner to the control that a lesson step needs. A ring highlights the next widget to click, and the navigation path is shown
-as text.
+"""Guides the learner to the UI control that a lesson step uses. The next widget to click is outlined, and the navigation path is shown as
+text.
 """
 
 from __future__ import annotations
@@ -67,7 +67,7 @@ _OTHERS: Final[Mapping[str, str]] = {
     "timeline": "view.timeline",
 }
 ACTION_IDS: Final[Mapping[str, str]] = {**_OF_NODE, **_OF_PROGRAM, **_OF_TOPIC, **_OTHERS}
-"""Maps the keywords of :data:`kafkalab.lessons.sights.CONTROLS` to action ids."""
+"""Maps the control names in :data:`kafkalab.lessons.sights.CONTROLS` to action ids."""
 
 
 class _SupportsChooseSetting(Protocol):
@@ -96,7 +96,7 @@ class Ring(QWidget):
         self.hide()
 
     def surround(self, area: QRect) -> None:
-        """Show the ring around the given area of the parent widget."""
+        """Draw a highlight ring around the given area of the parent widget."""
         self.setGeometry(area.adjusted(-HALO, -HALO, HALO, HALO))
         if self.isHidden():
             self.show()
@@ -113,7 +113,9 @@ class Ring(QWidget):
 
 
 class Pointer(QObject):
-    """Positions the highlight ring. If the learner has navigated to another page, the ring guides them back one click at a time."""
+    """Positions the ring that highlights a control during a lesson. If the learner has gone to another page, the ring highlights each
+    control that they must click to get back.
+    """
 
     way_changed = Signal()
 
@@ -137,7 +139,7 @@ class Pointer(QObject):
         """Highlight the control identified by ``words``, and select the resource that the control acts on. If ``words`` is empty, remove
         the highlight.
 
-        :param home: the resource shown on the step's page.
+        :param home: the resource that the lesson step's page shows.
         """
         self._words, self._home = words, home
         if words:
@@ -148,7 +150,7 @@ class Pointer(QObject):
         self.follow()
 
     def follow(self) -> None:
-        """Move the ring to the control that the learner should click next."""
+        """Move the highlight to the control that the learner should click next."""
         before, window = self.way, self._context.window
         target = self.target = self._find(*self._words) if self._words and not self._context.is_past else None
         seen = QRect() if target is None else target.widget.visibleRegion().boundingRect() & (target.area or target.widget.rect())
@@ -262,7 +264,7 @@ class Pointer(QObject):
         tree, path = sidebar.tree_of(index), [index]
         while path[0].parent().isValid():
             path.insert(0, path[0].parent())
-        # If the row's parent is collapsed, highlight the parent first.
+        # If the row is hidden inside a collapsed parent, highlight that parent instead.
         first = next(depth for depth, row in enumerate(path) if row == index or not tree.isExpanded(row))
         area = tree.visualRect(path[first]).adjusted(0, 2, -HALO - 2, -2)
         return PointedControl(tree.viewport(), [tr("Sidebar"), *(row.data() for row in path[first:]), *further], area)

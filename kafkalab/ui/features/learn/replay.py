@@ -9,7 +9,7 @@ from PySide6.QtCore import QObject
 from kafkalab.ui.bridge.player import SPEEDS, Player
 
 MARGIN_MS: Final = 300.0
-"""Extra cluster time to replay before and after the requested time range. The margin is needed because telemetry arrives slightly after the
+"""How much extra time to replay before and after the requested range. The margin is needed because telemetry arrives slightly after the
 change that it reports.
 """
 LENGTH_MAX_MS: Final = 12_000.0

@@ -34,8 +34,8 @@ def facts_of(course: LessonCourse, entry: LessonEntry) -> str:
 
 
 class Shelf(QWidget):
-    """Shows the cards for one collection of lessons: the course, the mystery lessons, or the lessons in a teacher's directory. Each time
-    the widget is shown, it reloads the learner's progress and rescans the directory.
+    """Shows one collection of lessons: the course, the mystery lessons, or the lessons in a teacher's directory. Each time the widget is
+    shown, it reloads the learner's progress and rescans the directory.
     """
 
     def __init__(self, context: WindowContext, key: str) -> None:
@@ -57,7 +57,7 @@ class Shelf(QWidget):
         self._fill()
 
     def show_card(self, entry: LessonEntry) -> None:
-        """Highlight a lesson's card and scroll to it."""
+        """Highlight a lesson's tile in the lesson list, and scroll to it."""
         for key, tile in self.tiles.items():
             tile.setCheckable(key == entry.key)
             tile.setChecked(key == entry.key)

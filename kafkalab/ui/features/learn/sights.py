@@ -62,15 +62,15 @@ class _SupportsZnodeFilter(Protocol):
 
 
 def node_named(word: str) -> Link:
-    """Convert a node argument in a lesson step to a UI link. If the node is unknown, the argument is ``none`` and the link points to the
-    nonexistent node id -1.
+    """Convert a lesson step's node argument to a :class:`Link`. The argument is ``none`` if the node is unknown, in which case the link
+    points to node id -1.
     """
     return Link.node(int(word) if word.isdecimal() else -1)
 
 
 def subject_of(words: Sequence[str]) -> Link | None:
-    """Return a link to the topic, group or node that a page specification refers to, if any. ``words`` is the specification, split into
-    words.
+    """Return a :class:`Link` to the topic, group or node that a lesson step's page shows, if any. ``words`` holds the page name followed by
+    its arguments.
     """
     links: dict[str, Callable[[str], Link]] = {TOPIC: Link.topic, GROUP: Link.group, NODE: node_named}
     link_to = links.get(TABS[words[0]][0]) if words else None

@@ -1,4 +1,6 @@
-"""The card that shows the current lesson step, including its instructions, prediction question, hints, countdown and explanation."""
+"""The widget that shows the current lesson step: its instructions, hints, countdown and explanation, and the question that asks the learner
+to predict the result.
+"""
 
 from __future__ import annotations
 
@@ -71,7 +73,7 @@ class CountdownLine(QWidget):
 
 
 class StepCard(QFrame):
-    """The card for the current state of a lesson step. The lesson panel adds the buttons at the bottom.
+    """The widget that shows the current state of a lesson step. The lesson panel adds the buttons at the bottom.
 
     :param order: the indexes of the quiz options, in display order.
     """

@@ -1,6 +1,4 @@
-"""The input fields in a lesson step's card. They let the learner perform an action without opening a dialog that would cover the
-diagram.
-"""
+"""The input fields shown in a lesson step. They let the learner perform an action without opening a dialog that would cover the diagram."""
 
 from __future__ import annotations
 
@@ -27,7 +25,7 @@ def submit_caption(form: FormView, node_name: Callable[[int], str]) -> str:
 
 
 class StepForm(QWidget):
-    """Shows a row for each field. Values in ``edits`` take precedence over the form's own values."""
+    """The input form for a lesson step, with one row per field. Values in ``edits`` override the values in ``form``."""
 
     edited = Signal(str, str)  # field name and value
     submitted = Signal()

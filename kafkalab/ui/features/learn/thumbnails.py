@@ -1,4 +1,4 @@
-"""The small diagrams on the lesson cards. They are drawn in code, so that they adapt to the theme and the display scale."""
+"""The thumbnail diagrams in the lesson list. They are drawn in code, so that they adapt to the theme and the display scale."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ PITCH: Final = 19
 
 _SYMBOLS: Final[Mapping[str, tuple[str, str, bool]]] = {
     "#": ("cell", "accent", True),  # a record
-    "+": ("cell", "ok", True),  # a record that has been read, or that has a different key
+    "+": ("cell", "ok", True),  # a highlighted record, such as one that has been read or whose key differs from the others
     "=": ("cell", "off", True),  # a copy of a record
     "o": ("cell", "accent", False),  # an uncommitted record
     ".": ("cell", "off", False),  # a deleted record
@@ -70,8 +70,8 @@ SKETCHES: Final[Mapping[str, tuple[str, ...]]] = {
     "word-count": ("#+#>C>##", "+#+>C>++"),
     "connect": ("=>P>##>C>=",),
 }
-"""The rows of each built-in lesson's thumbnail. Troubleshooting exercises ("mysteries") have no thumbnail, because a diagram would reveal
-the fault.
+"""The thumbnail for each built-in lesson, defined as rows of ASCII symbols. Mystery lessons have no thumbnail, because a diagram would give
+away the fault that the learner has to find.
 """
 
 

@@ -1,4 +1,4 @@
-"""The row of tiles that shows the ledger counts."""
+"""The row of tiles that shows the ledger's record counts, such as lost and duplicated records."""
 
 from __future__ import annotations
 
@@ -50,9 +50,9 @@ class CountTile(QPushButton):
 
 
 class CountsRow(StageView):
-    """Shows the ledger counts for the resource on the current page."""
+    """Shows the ledger's record counts for the topic, client or group on the current page."""
 
-    chosen = Signal(str)  # the kind of count that was clicked
+    chosen = Signal(str)  # emits the category of the record count that was clicked
 
     PARTS = (Part.LEDGER, Part.LAG)
 

@@ -1,5 +1,5 @@
-"""Adds the UI for the ledger, which tracks what happened to each record. This includes record counts, tabs, diagnoses, and the data loss
-indicator in the top bar.
+"""Adds the UI for the ledger, which tracks what happened to each record. The UI consists of record counts, tabs, warnings, and the data
+loss indicator in the top bar.
 """
 
 from __future__ import annotations
@@ -57,8 +57,8 @@ def install(context: WindowContext) -> None:
         open_count(context.stage.current, count.kind)
 
     def add_diagnoses() -> None:
-        # Register the ledger's diagnoses last. If two diagnoses are equally severe, the one registered first is shown. Ledger diagnoses
-        # describe past events, so they should not take precedence over current problems.
+        # Register the warnings about record delivery last. They describe past events, so they should not take precedence over current
+        # problems. If two warnings are equally severe, the one registered first is shown.
         for kind in (LinkKind.TOPIC, LinkKind.APPLICATION, LinkKind.GROUP):
             context.add_diagnosis(kind, partial(_diagnose, context))
 

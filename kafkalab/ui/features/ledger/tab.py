@@ -119,7 +119,7 @@ class LedgerTab(StageView):
         for button in self._buttons:
             button.setEnabled(entry is not None)
         if entry is not None:
-            # Lost and deleted records cannot be opened. The offsets of lost records have been reused, and deleted records are below the log
+            # Lost and deleted records cannot be viewed. The offsets of lost records have been reused, and deleted records are below the log
             # start offset.
             self.records.setEnabled(entry.kind != "lost" and entry.cause != "deleted")
             self.requests.setEnabled(entry.kind in PRODUCER_KINDS)

@@ -1,4 +1,4 @@
-"""Paints one card per broker, with a row of replicas for each topic."""
+"""Paints a box for each broker, with a row of replicas for each topic."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ CROWN_PX: Final = 19
 
 
 def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter, ensemble: Ensemble) -> None:
-    """Draw a broker and its replicas, using the theme of ``chips``. The broker that owns the ``/controller`` znode is marked with a crown,
-    which is gray if the broker cannot act as controller.
+    """Draw a broker and its replicas, using ``chips.theme``. The broker that owns the ``/controller`` znode is marked with a crown, which
+    is gray if the broker cannot act as controller.
     """
     theme, node, rect = chips.theme, card.node, card.rect
     is_controller = node.node_id == ensemble.controller_id
@@ -56,7 +56,7 @@ def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter, ensemble: 
 
 
 def hidden_topics_label(card: CardPlace) -> tuple[str, QRectF]:
-    """Return the text and bounds of the label that is shown when some topics do not fit on a broker's card."""
+    """Return the text and bounds of the label that is shown when some topics do not fit in a broker's box."""
     words = trn("and {n} more topic", "and {n} more topics", card.hidden_topics)
     width = text_width(words, ui_font(tokens.FONT_SECONDARY_PX)) + 1
     return words, line_rect(card.rect.left() + CARD_PADDING, card.rect.bottom() - 14, width, 16)
@@ -93,7 +93,7 @@ def _draw_header(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: s
 
     fact, tone = _detail_text(node), theme.warn if node.obstacle else theme.muted
     if node.clock_offset_s and not node.is_down:
-        # If the node's clock is shifted, show the clock offset instead of the usual detail. The offset is more important, because it
+        # If the node's clock is skewed, show the clock offset instead of the usual status text. The offset is more important, because it
         # affects record and lease timestamps.
         fact, tone = "▲ " + tr("clock {offset}").format(offset=describe_offset(node.clock_offset_s)), theme.warn
     fact_width = min(text_width(fact, small) + 2, inner)

@@ -40,7 +40,7 @@ def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None
     font = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
     kinds = " · ".join(dict.fromkeys(tr("ZooKeeper") if hexagon.node.is_zookeeper else tr("Controllers") for hexagon in layout.hexes))
     rows = [(kinds, hexagon.centre.y() - hexagon.radius) for hexagon in layout.hexes[:1]]
-    # Leave room for the ZooKeeper session markers on the top edges of the cards.
+    # Leave room for the ZooKeeper session markers on top of the broker boxes.
     rows += [(tr("Brokers"), card.rect.top() - 10 * any(place.node.is_zookeeper for place in layout.hexes)) for card in layout.cards[:1]]
     rows += [(tr("Clients"), card.rect.top()) for card in layout.clients[:1]]
     for name, top in rows:

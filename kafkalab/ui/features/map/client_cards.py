@@ -1,4 +1,4 @@
-"""Paints the client cards. A placeholder is painted if there are no clients or if there are too many to show."""
+"""Paints the boxes that represent clients. A placeholder is painted if there are no clients or too many to show."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _GLYPHS = {"producer": "▸ ", "group": "◂ ", "consumer": "◂ "}
 
 
 def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, theme: Theme) -> None:
-    """Draw the name of a client or group, followed by as many details as the card has room for."""
+    """Draw the name of a client or group, followed by as many details as fit in its box."""
     rect, client = place.rect, place.client
     rounded(painter, rect, tokens.RADIUS_CARD, theme.panel, pen(theme.line, tokens.STROKE_CARD))
     inner = rect.width() - 2 * CARD_PADDING
@@ -50,8 +50,8 @@ def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, them
 
 
 def _fit_title(client: Client, layout: StageLayout, font: QFont, width: float) -> str:
-    """Shorten a card's title to fit the card. For a group, drop the member count first, and truncate the name only if that is not
-    enough.
+    """Shorten a client's title to fit its box in the diagram. For a group, drop the member count first, and truncate the name only if that
+    is not enough.
     """
     glyph = _GLYPHS.get(client.kind, "")
     if text_width(glyph + client.title, font) <= width:
@@ -61,7 +61,7 @@ def _fit_title(client: Client, layout: StageLayout, font: QFont, width: float) -
 
 
 def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> HitRegion:
-    """Replace the last card with the number of hidden clients. Clicking the card opens the client table."""
+    """Show the number of hidden clients in place of the last client's box. Clicking it opens the client table."""
     rounded(painter, layout.more_rect, tokens.RADIUS_CARD, None, pen(theme.line, tokens.STROKE_CARD, (4.0, 3.0)))
     action = NoticeAction(trn("and {n} more client", "and {n} more clients", layout.more_clients), "clients", Link.cluster())
     draw_text(painter, layout.more_rect, action.label, ui_font(), theme.accent, CENTRE)

@@ -23,7 +23,7 @@ def cluster_summary(model: ClusterModel) -> str:
 
 
 def cluster_facts(model: ClusterModel) -> tuple[list[str], list[list[str]]]:
-    """Return the column headers, and a row for each node, replica, faulty link and client."""
+    """Return the column headers, and a row for each node, replica, client and faulty network link."""
     rows = [
         *_node_rows(model),
         *_replica_rows(model),

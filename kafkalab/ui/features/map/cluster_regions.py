@@ -23,7 +23,7 @@ TOPICS_IN_TIP_MAX: Final = 20
 
 
 def hexagon_area(place: HexPlace) -> QRectF:
-    """Return the bounding rectangle of a controller hexagon and the text below it."""
+    """Return the bounding rectangle of a controller's hexagonal icon and the text below it."""
     reach = QPointF(place.radius, place.radius)
     return QRectF(place.centre - reach, place.centre + reach + QPointF(0, 18))
 
@@ -36,7 +36,7 @@ def hexagon_region(place: HexPlace, model: ClusterModel) -> HitRegion:
 
 
 def card_regions(card: CardPlace, model: ClusterModel) -> Iterator[HitRegion]:
-    """Return the hit regions for a broker's card, including the replicas and topics on the card."""
+    """Return the clickable regions of the box that represents a broker, including the replicas and topics inside it."""
     node = card.node
     name = tr("{node}, {state}, leader for {leads} of {hosts} partitions").format(
         node=node.name, state=NODE_SIGNS[node.state].word, leads=node.leads, hosts=node.hosts
@@ -70,7 +70,7 @@ def _replica_regions(card: CardPlace, row: RowPlace) -> Iterator[HitRegion]:
 
 
 def client_region(place: ClientPlace, model: ClusterModel) -> HitRegion:
-    """The hit region of a client or group."""
+    """The clickable area for a client or group."""
     client, sign = place.client, place.sign
     if sign is not None:
         words = f"{client.title}\n{sign.words}"

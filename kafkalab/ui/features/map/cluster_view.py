@@ -49,7 +49,9 @@ from kafkalab.ui.widgets.term_places import TermPainter
 ANIMATION_INTERVAL_MS: Final = 25
 CALM_INTERVAL_MS: Final = 40
 CALM_STEP_PX: Final = DOT_PX / 2
-"""The maximum distance that a traffic dot can move per frame and still look smooth at the reduced frame rate (``CALM_INTERVAL_MS``)."""
+"""The dots that represent traffic can move up to this many pixels per frame and still look smooth at the reduced frame rate
+(``CALM_INTERVAL_MS``).
+"""
 SLOW_REFRESH_MS: Final = 250
 """The redraw interval for fast-changing values such as lag and high watermarks."""
 _REBUILD: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.HEALTH, Part.QUORUM, Part.FAULTS)
@@ -62,7 +64,7 @@ class _Stale:
     clients: set[str] = field(default_factory=set)
     rates: bool = False  # traffic rates, which may change how the connection lines look
     wires: bool = False
-    offsets: bool = False  # quorum offsets
+    offsets: bool = False  # whether the metadata quorum's offsets changed
     lags: bool = False  # replica lags
 
     @property
@@ -105,7 +107,7 @@ class ClusterView(PaintedView):
         return cluster_facts(self.model)
 
     def set_ringed_row(self, row: str) -> None:
-        """Draw a ring around the ``controllers``, ``brokers`` or ``clients`` row, or remove the ring."""
+        """Draw an outline around the ``controllers``, ``brokers`` or ``clients`` row, or remove the outline."""
         if row != self.ringed_row:
             self.ringed_row = row
             self.update()
@@ -164,7 +166,7 @@ class ClusterView(PaintedView):
         if self.traffic.looks() == before:
             return
         if len({card.rect.top() for card in self.places.cards}) > 1:
-            # Redraw everything. When the cards are in two rows, the connection lines run behind and between them.
+            # Redraw everything. When the boxes on the map are in two rows, the connection lines run behind and between them.
             self.invalidate()
         else:
             self._stale.wires = True
@@ -296,7 +298,7 @@ class ClusterView(PaintedView):
                 draw_text(painter, places.client_zone, words, ui_font(), self.theme.muted, CENTRE)
 
     def _refresh_pixmap(self, picture: QPixmap) -> None:
-        """Redraw the stale parts of the cached image. These can be connection lines, client cards, high watermarks and replica lag."""
+        """Redraw the stale parts of the cached image. These can be connection lines, clients, high watermarks and replica lag."""
         stale, self._stale = self._stale, _Stale()
         if stale.wires or stale.lags:
             self.update()

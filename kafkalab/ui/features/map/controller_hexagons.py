@@ -119,7 +119,7 @@ def outline_of(node: Node, theme: Theme, *, is_leader: bool) -> QPen:
 
 
 def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMember, theme: Theme) -> None:
-    # Draw the number without a label, because the legend and the tooltip explain it.
+    # Draw the high watermark without a label, because the legend and the tooltip explain the number.
     words = format_offset(member.high_watermark)
     font = mono_font(9 if len(words) <= 8 and place.radius > 30 else 8)
     rect = line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 14)
@@ -127,8 +127,8 @@ def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMembe
 
 
 def _role_text(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
-    """Describe the role that a non-leader controller reports for itself. Include the controller's epoch if that epoch is stale or the
-    quorum has no leader.
+    """Describe a non-leader controller's role, as that controller reports it. Include its epoch if the epoch is stale or the quorum has no
+    leader.
     """
     state = raft_state(member.state)
     if member.epoch < model.quorum.epoch:

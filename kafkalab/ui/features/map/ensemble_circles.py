@@ -1,4 +1,4 @@
-"""Paints the ZooKeeper ensemble: a circle for each server, a line for each broker connection, and a session marker on each broker card."""
+"""Paints the ZooKeeper ensemble: a circle for each server, a line for each broker connection, and a session indicator on each broker."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def draw_server(painter: QPainter, place: HexPlace, model: ClusterModel, theme: 
 
 
 def session_area(card: CardPlace) -> QRectF:
-    """Return the rectangle for the ZooKeeper session marker, which is drawn on the top edge of a card."""
+    """Return the rectangle for the ZooKeeper session marker, which is drawn on the top edge of a broker's box."""
     return QRectF(card.rect.left() + CARD_PADDING - 4, card.rect.top() - SESSION_SIZE[1] / 2 - 2, *SESSION_SIZE)
 
 

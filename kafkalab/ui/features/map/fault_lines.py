@@ -45,7 +45,7 @@ class FaultLine:
     label: str
     box: QRectF
     arrow: int = 0
-    """The fault's direction: 1 towards the line's end, -1 towards its start, 0 both."""
+    """The direction of the affected traffic: 1 for traffic towards the end of the line, -1 for traffic towards the start, or 0 for both."""
 
     @property
     def is_cut(self) -> bool:
@@ -62,7 +62,7 @@ class _Anchor:
 
 
 def lay_fault_lines(layout: StageLayout, faults: Faults) -> list[FaultLine]:
-    """Lay out a line for each faulty link between visible nodes, with non-overlapping labels."""
+    """Lay out one line for each network fault between visible nodes, so that the labels do not overlap."""
     places = _places(layout)
     counts: dict[tuple[int, int], int] = {}
     laid: list[tuple[FaultyLink, Course]] = []
@@ -85,7 +85,7 @@ def lay_fault_lines(layout: StageLayout, faults: Faults) -> list[FaultLine]:
 
 
 def vote_curve(layout: StageLayout, voter: int, candidate: int) -> Course | None:
-    """Return the curve along which a vote is drawn from the voter to the candidate. The curve passes above any controllers in between."""
+    """Return the curved line that represents a vote. It runs from the voter to the candidate, passing above any controllers in between."""
     places = {place.node.node_id: _hexagon(place) for place in layout.hexes}
     origin, other = places.get(voter), places.get(candidate)
     return None if origin is None or other is None or origin is other else _between_hexagons(places, origin, other)
@@ -100,7 +100,7 @@ def _places(layout: StageLayout) -> dict[int, _Anchor]:
     for place in layout.cards:
         found[place.node.node_id] = _card(place)
     for hexagon in layout.hexes:
-        # For a combined broker and controller node, lines end at the broker card.
+        # If a node is both a broker and a controller, attach the lines to its broker box rather than its controller hexagon.
         found.setdefault(hexagon.node.node_id, _hexagon(hexagon))
     return found
 
@@ -166,7 +166,8 @@ def _between_hexagons(places: Mapping[int, _Anchor], origin: _Anchor, other: _An
 
 def _hexagon_to_card(origin: _Anchor, other: _Anchor, counts: dict[tuple[int, int], int]) -> Course:
     hexagon, card = (origin, other) if origin.is_hexagon else (other, origin)
-    # Spread the lines out along the card's edge. To keep them from crossing, arrange them in the same order as their starting points.
+    # Spread the lines out along the edge of the broker's box. To keep them from crossing, arrange them in the same order as their starting
+    # points.
     away = hexagon.rect.center().x() - card.rect.center().x()
     side = 0 if abs(away) < 1 else 1 if away > 0 else -1
     key = (id(card), side)
@@ -189,7 +190,7 @@ def _between_cards(places: Mapping[int, _Anchor], origin: _Anchor, other: _Ancho
         end = (right.left() if sign > 0 else right.right(), y)
         return Course(start, start, end, end)
     if same_row:
-        # Route the line below the brokers that are between its endpoints.
+        # Draw the line so that it passes below any brokers between its two ends.
         y = max(left.bottom(), right.bottom()) + 1
         start, end = (left.center().x() + sign * 60, y), (right.center().x() - sign * 60, y)
         return Course(start, (start[0] + sign * 50, y + RISE_PX), (end[0] - sign * 50, y + RISE_PX), end)

@@ -1,4 +1,4 @@
-"""Adds the cluster page, with the map and the quorum details."""
+"""Adds the cluster page, which shows a diagram of the cluster and details about the quorum."""
 
 from __future__ import annotations
 
@@ -22,9 +22,7 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
-    """Add the cluster page. The map appears on the page's Nodes tab. That tab's key must remain "main", because the key is stored in
-    settings files.
-    """
+    """Add the cluster page and its Map tab. The tab's key must remain "main", because it is stored in settings files."""
     cluster = context.cluster
     offers = Offers(context)
     offers.changed.connect(context.stage.refresh_requested)
@@ -43,8 +41,8 @@ def install(context: WindowContext) -> None:
             "" if cluster.attachment or not cluster.client_count else clients,
             tr("active controller {id}").format(id=cluster.controller_id) if cluster.controller_id >= 0 else "",
         )
-        # Show application warnings only in the page header. If they were part of the cluster's diagnosis, the sidebar would show a warning
-        # symbol for the cluster itself.
+        # Show application warnings only in the page header. If they were reported as cluster problems, the sidebar would show a warning
+        # icon next to the cluster itself.
         warnings = [Diagnosis.of_finding(finding) for finding in standing(cluster) if finding.is_warning and finding.application]
         offer = None if cluster.notice else offered()
         suggestion = None if offer is None else Diagnosis(offer.headline, actions=offer.actions, tone=Tone.MUTED)

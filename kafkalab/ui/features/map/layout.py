@@ -65,7 +65,7 @@ MARGIN: Final = 16.0
 
 
 class RowMode(IntEnum):
-    """How a topic's replicas are drawn on a broker's card. The modes are ordered from least to most compact."""
+    """How a topic's replicas are drawn inside a broker on the cluster map. The modes are ordered from least to most compact."""
 
     CHIPS = 0
     SMALL = 1
@@ -75,7 +75,7 @@ class RowMode(IntEnum):
 
 @dataclass(slots=True)
 class RowPlace:
-    """The layout of a topic's row on a broker card."""
+    """The layout of a topic's row within the box that represents a broker."""
 
     topic: Topic
     mode: RowMode
@@ -87,7 +87,7 @@ class RowPlace:
 
 @dataclass(slots=True)
 class CardPlace:
-    """The layout of a broker card."""
+    """The layout of the box that represents a broker."""
 
     node: Node
     rect: QRectF
@@ -106,7 +106,7 @@ class HexPlace:
 
 @dataclass(slots=True)
 class ClientPlace:
-    """The position of a client or group card."""
+    """The position of a client or group on the cluster map."""
 
     client: Client
     rect: QRectF
@@ -122,11 +122,11 @@ class StageLayout:
     cards: list[CardPlace] = field(default_factory=list)
     clients: list[ClientPlace] = field(default_factory=list)
     more_clients: int = 0
-    all_clients: Sequence[Client] = ()  # includes the clients that have no card
+    all_clients: Sequence[Client] = ()  # includes the clients that are not drawn individually
     more_rect: QRectF = field(default_factory=QRectF)
     hex_spacing: float = 0.0
     bus_y: float = 0.0
-    links: QRectF = field(default_factory=QRectF)  # the area between the broker cards and the clients
+    links: QRectF = field(default_factory=QRectF)  # the area between the brokers and the clients
     client_zone: QRectF = field(default_factory=QRectF)
 
 
@@ -143,7 +143,7 @@ def shown_clients(model: ClusterModel, connectors: Mapping[str, ConnectorSign]) 
 
 
 def lay_out(model: ClusterModel, width: float, height: float, connectors: Mapping[str, ConnectorSign] = {}) -> StageLayout:
-    """Lay out the view for this size."""
+    """Lay out the cluster map for the given width and height."""
     layout = StageLayout((width, height))
     clients = shown_clients(model, connectors)
     brokers, controllers = model.brokers, [*model.zookeepers, *model.controllers]
@@ -158,10 +158,10 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     cards_min = rows * (CARD_HEAD_TIGHT + 2 * COUNTS_HEIGHT + 8.0) + max(rows - 1, 0) * CARD_GAP_MIN
     spare = height - sessions - HEAD_HEIGHT_SMALL - cards_min - LINKS_HEIGHT_MIN - FOOT_HEIGHT_MIN
     client_rows, client_width, clients_per_row = _client_rows(clients, width, rows_max=2 if spare >= 2 * CLIENT[1] + 12.0 else 1)
-    # If there is no room for even one row of full-height client cards, show only the client names.
+    # If there is no room for even one row of full-size client boxes, show only the client names.
     client_height = CLIENT[1] if spare >= CLIENT[1] else CLIENT_HEIGHT_LOW
     clients_height = client_rows * client_height + (client_rows - 1) * 12.0
-    # If the view is too short, shrink the connection area first, then the footer, then the header.
+    # If the view is not tall enough, first reduce the space for the connection lines, then the footer, then the header.
     head = HEAD_HEIGHT
     wanted_links = LINKS_HEIGHT
     natural = _card_height(topics, brokers, model, RowMode.CHIPS, ROW_GAP, chips_per_line, card_width)
@@ -203,7 +203,7 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
 
 
 def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[int, float, float, int]:
-    """Return (broker cards per row, card width, spacing between cards, replica badges per line). If space allows, the cards are made wide
+    """Return (brokers per row, broker box width, spacing between boxes, replica badges per line). If space allows, the boxes are made wide
     enough for the topic with the most partitions.
     """
     count = max(brokers, 1)
@@ -217,7 +217,7 @@ def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[
             return count, max(min(needed + for_names, (room - (count - 1) * gap) / count), CARD_WIDTH), gap, chips
     per_row = count
     while per_row > 1 and per_row * CARD_WIDTH_MIN + (per_row - 1) * CARD_GAP_MIN > room:
-        # Adding a row does not always reduce the cards per row. For example, 9 brokers need 3 per row with either 3 or 4 rows.
+        # Adding a row does not always reduce the number of brokers per row. For example, 9 brokers need 3 columns with either 3 or 4 rows.
         per_row = min(ceil(count / (ceil(count / per_row) + 1)), per_row - 1)
     gap = CARD_GAP_MIN if per_row * CARD_WIDTH + (per_row - 1) * CARD_GAP > room else CARD_GAP
     card = min((room - (per_row - 1) * gap) / per_row, CARD_WIDTH)
@@ -305,7 +305,7 @@ def _place_cards(
     top: float,
     room: float,
 ) -> float:
-    """Choose the most spacious row layout that fits, then position the cards. Returns the y coordinate of the lowest card's bottom edge."""
+    """Choose the most spacious row layout that fits, then position the boxes. Returns the y coordinate of the lowest box's bottom edge."""
     counts = {topic.name: _hosted_max(topic, brokers) for topic in topics}
     shown = list(topics)
     least, head, gap, foot = RowMode.CHIPS, CARD_HEAD, ROW_GAP, CARD_FOOT
@@ -383,7 +383,9 @@ def _place_hexes(layout: StageLayout, controllers: Sequence[Node], width: float,
 
 
 def _client_rows(clients: Sequence[Client], width: float, *, rows_max: int) -> tuple[int, float, int]:
-    """Return the number of client card rows (one or two), the card width, and the number of cards per row."""
+    """Lay out the client boxes on the cluster map. Return the number of rows (one or two), the box width, and the number of boxes per
+    row.
+    """
     count = len(clients)
     room = width - 2 * MARGIN
     most = max(int((room + CLIENT_GAP_MIN) // (CLIENT_WIDTH_MIN + CLIENT_GAP_MIN)), 1)
@@ -391,7 +393,7 @@ def _client_rows(clients: Sequence[Client], width: float, *, rows_max: int) -> t
     rows = 1 if count <= most else rows_max
     if rows == 2:
         per_row = min(ceil(count / 2), most)
-    # Estimate the width from the character count, so that the card does not resize whenever a digit changes.
+    # Estimate the width from the character count, so that the box does not resize whenever a digit changes.
     letters = max((len(client.subtitle) for client in clients), default=0)
     wanted = min(max(CLIENT[0], letters * 5.9 + 2 * CARD_PADDING), CLIENT_WIDTH_MAX)
     card = min(wanted if letters > LETTERS_FIT else CLIENT[0], (room - (per_row - 1) * CLIENT_GAP_MIN) / per_row)

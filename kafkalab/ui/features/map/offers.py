@@ -25,7 +25,7 @@ from kafkalab.ui.widgets.actions import Action
 TOUR: Final = "offers/tour"
 CONNECT: Final = "offers/connect"
 KILL: Final = "offers/kill"
-"""The three constants above identify suggestions, and also serve as keys in the settings file."""
+"""``TOUR``, ``CONNECT`` and ``KILL`` identify the suggestions shown to new users. They also serve as keys in the settings file."""
 DISMISS: Final = "offers/dismiss"
 DEMO_PREFIX: Final = "demo-"
 _ACTIONS: Final = {TOUR: "help.tour", CONNECT: "clients.connect"}
@@ -37,10 +37,10 @@ def is_own_cluster(context: WindowContext) -> bool:
 
 
 def with_offers(notice: Notice | None, offered: Notice | None) -> Notice | None:
-    """Combine the cluster's notice with the suggestions for new users.
+    """Combine the cluster status notice with the getting-started suggestions.
 
-    A notice that has its own action links is shown without the suggestions. If the notice has no links, the suggestions are appended to it.
-    The overloaded machine warning is an example of a notice without links.
+    The suggestions are appended only if the notice has no action links of its own. One such notice is the warning that the machine is
+    overloaded.
     """
     if notice is None or offered is None or notice.actions:
         return notice or offered
@@ -48,7 +48,7 @@ def with_offers(notice: Notice | None, offered: Notice | None) -> Notice | None:
 
 
 class Offers(QObject):
-    """The suggestions shown below the tabs while all brokers are online."""
+    """The suggested actions that appear below the tabs while all brokers are online."""
 
     changed = Signal()
 
@@ -58,7 +58,7 @@ class Offers(QObject):
         self.are_hidden = False
         settings = context.settings
         self._open = [key for key in (CONNECT, KILL) if is_own_cluster(context) and settings.flag(key, True)]
-        # The tour was added in a later version. Do not suggest it to users who had already dismissed the other suggestions.
+        # The guided tour is newer than the other suggestions. Do not suggest it to users who dismissed the others before it was added.
         if is_own_cluster(context) and settings.flag(TOUR, bool(self._open)):
             self._open.append(TOUR)
         for key in (TOUR, CONNECT, KILL, DISMISS):
@@ -70,7 +70,9 @@ class Offers(QObject):
             self._close_when_triggered(action)
 
     def notice(self) -> Notice | None:
-        """Return a notice that lists the remaining suggestions, or None if there is nothing to show."""
+        """Return a notice with the remaining getting-started suggestions, such as taking the tour. Return None if there is nothing to
+        show.
+        """
         brokers = self._context.cluster.brokers
         if (
             self.are_hidden

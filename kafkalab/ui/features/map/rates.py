@@ -46,7 +46,7 @@ class _Rate(QWidget):
 
 
 class Rates(StageView):
-    """The inbound and outbound rates."""
+    """Shows the cluster's inbound and outbound throughput."""
 
     PARTS = (Part.RATES,)
 

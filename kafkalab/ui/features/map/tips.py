@@ -81,7 +81,7 @@ def _fault_lines(model: ClusterModel, node_id: int) -> list[str]:
 
 
 def topic_tip(topic: Topic) -> str:
-    """Build the tooltip for a topic. It shows the partition count, and also the full name in case the name on the card is truncated."""
+    """Build the tooltip for a topic. It shows the partition count and the full topic name, which may be truncated in the diagram."""
     return f"{topic.name} · {trn('{n} partition', '{n} partitions', len(topic.partitions))}"
 
 

@@ -1,4 +1,6 @@
-"""The one-minute tour of the user's own cluster. The tour kills a broker only on request, and always restarts that broker afterward."""
+"""A one-minute guided tour that runs on the user's own cluster. The tour kills a broker only if the user asks it to, and always restarts
+that broker afterward.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,7 @@ from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
 
 WIDTH: Final = 300
 PROSE_HEIGHT: Final = 270
-"""The height of the tour's text area. It fits the longest text, so that the buttons do not move between steps."""
+"""The height of the tour's text area. The area is tall enough for the longest text, so that the buttons do not move between steps."""
 SESSION_TIMEOUT: Final = "broker.session.timeout.ms"
 
 
@@ -93,7 +95,7 @@ class Tour(QDockWidget):
         self._flow = flow_page(context)
         self._needs_record = False  # whether the current step is still waiting for a record to trace
         self.stop = TourStop.PRODUCERS
-        self._killed: list[int] = []  # nodes killed during the tour and not yet restarted
+        self._killed: list[int] = []  # nodes that were killed during the guided tour and have not been restarted yet
         self._has_killed = self._is_over = False
         self._session_ms = 0  # broker session timeout; 0 until it has been fetched
         self._words = TourWords("", "")
@@ -128,7 +130,9 @@ class Tour(QDockWidget):
         self._enter(TourStop.PRODUCERS)
 
     def end(self) -> None:
-        """Exit the tour. If a kill command is still in progress, the broker is restarted as soon as the command completes."""
+        """Exit the tour. If the tour is still in the process of killing a broker, that broker is restarted as soon as the kill
+        completes.
+        """
         self._is_over = True
         self.hide()
         self._view.set_ringed_row("")
@@ -196,7 +200,7 @@ class Tour(QDockWidget):
         self.next.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def _follow_record(self) -> None:
-        """Trace the newest record. In the tour's first step, only show the topic, without tracing a record."""
+        """Start tracing the newest record. In the first step of the guided tour, this only shows the topic."""
         if not self._flow.topic:
             self._flow.show_topic(_largest_topic(self._context.cluster))
         if self.stop is TourStop.PRODUCERS:
@@ -205,7 +209,7 @@ class Tour(QDockWidget):
             self._needs_record = False
 
     def _leader_id(self) -> int:
-        """Return the leader of the traced record's partition, or -1 if there is no leader."""
+        """Return the leader of the partition that holds the tour's example record, or -1 if there is no leader."""
         followed = self._flow.followed
         partition = None if followed is None else self._context.cluster.partition(self._flow.topic, followed[0])
         return -1 if partition is None else partition.leader

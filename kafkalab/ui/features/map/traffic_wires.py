@@ -1,4 +1,4 @@
-"""Lays out the wires (connection lines) that show client and replication traffic in the cluster view."""
+"""Lays out the lines that show client and replication traffic in the cluster view."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painting import colour
 
 EMPTY_FETCHES_MAX: Final = 100.0
-"""The highest rate, in bytes per second, at which replication traffic counts as idle. Idle traffic never drops to zero, because followers
-send Fetch requests even when there is no new data.
+"""Replication traffic up to this many bytes per second counts as idle. The rate never drops to zero, because followers send Fetch requests
+even when there is no new data.
 """
 SLOT_PX: Final = 7.0
-"""The spacing between the connection lines where they meet a broker's card."""
+"""The spacing between connection lines where they meet a broker's box."""
 ARRIVAL_PX: Final = 26.0
-"""The maximum spacing between the connection lines where they meet a client's card."""
+"""The maximum spacing between connection lines where they meet a client's box."""
 DETOUR_PX: Final = 28.0
 """How far a replication traffic line may extend below the last row of brokers."""
 _KINDS: Final = {"producer": "produce", "group": "fetch", "consumer": "fetch"}
@@ -75,12 +75,12 @@ class TrafficWires:
         return _quantized_flows(layout, model) == self._flows
 
     def looks(self) -> list[tuple[object, ...]]:
-        """Return the values that determine the appearance of the connection lines, ignoring the animated traffic dots."""
+        """Return the values that determine how the connection lines are drawn, excluding the moving dots that represent traffic."""
         return [(wire.kind, wire.course, wire_width(wire.rate), wire.rate > 0) for wire in self.wires]
 
     @property
     def moves(self) -> bool:
-        """Whether any connection line has moving traffic dots."""
+        """Whether any connection line is currently showing animated traffic."""
         return self.top_speed > 0
 
     def advance(self, span_s: float) -> None:
@@ -111,8 +111,8 @@ def _quantize_rate(rate: float) -> int | None:
 
 
 def client_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
-    """Build a connection line for each direction of traffic between a client and a broker. Lines that end at the same card are spread along
-    the card's edge.
+    """Build a connection line for each direction of traffic between a client and a broker. Lines that end at the same box are spread along
+    its edge.
     """
     cards = {card.node.node_id: card for card in layout.cards}
     flows = [
@@ -148,8 +148,8 @@ def _directions(client: Client, link: ClientLink, *, is_cut: bool) -> list[tuple
     if link.broken or is_cut:
         return [("broken", 0.0)]
     if not link.connections:
-        # The client has closed its connections. Its card remains visible briefly, but no line is drawn, because a line would suggest that
-        # the client is still connected.
+        # The client has closed its connections but stays on the map briefly. Do not draw a line to it, because that would suggest that it
+        # is still connected.
         return []
     flows = [("produce", link.produce_rate), ("fetch", link.fetch_rate)]
     # Color an idle connection according to the type of client, so that the line does not flicker whenever traffic pauses.
@@ -157,8 +157,8 @@ def _directions(client: Client, link: ClientLink, *, is_cut: bool) -> list[tuple
 
 
 def peer_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
-    """Build the lines that show replication between brokers in the same row. A line between non-adjacent brokers is routed below the
-    intervening cards.
+    """Build the lines that show replication between brokers in the same row. If two brokers are not adjacent, their line passes below the
+    brokers in between.
     """
     cards = {card.node.node_id: card for card in layout.cards}
     wires: list[Wire] = []
@@ -182,8 +182,8 @@ def peer_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
 
 
 def _detour(start: float, end: float, y: float, depth: float) -> Course:
-    """Return an arc that connects two cards and passes below any cards in between. ``start`` and ``end`` are the x coordinates of the two
-    cards' facing edges.
+    """Return an arc that connects two boxes in the diagram and passes below any boxes in between. ``start`` and ``end`` are the x
+    coordinates of the two edges that face each other.
     """
     inset = copysign(DOT_PX + depth, end - start)
     start, end = start - inset, end + inset
@@ -201,15 +201,15 @@ def _bottom(layout: StageLayout) -> float:
 
 
 def _gaps(layout: StageLayout) -> list[tuple[float, float]]:
-    """Return the left and right x coordinates of each space between adjacent cards."""
+    """Return the left and right x coordinates of each gap between adjacent boxes on the map."""
     cards = sorted({(card.rect.left(), card.rect.right()) for card in layout.cards})
     return [(card[1], other[0]) for card, other in pairwise(cards) if other[0] > card[1]]
 
 
 @lru_cache(maxsize=16)
 def _dot_region(courses: tuple[Course, ...], covers: tuple[Cover, ...]) -> QRegion:
-    """Return the region in which the animated traffic dots can appear. It consists of the bounding boxes of the connection lines, minus the
-    interiors of the cards. The card borders are included, because the dots overlap them.
+    """Return the region in which the animated traffic dots can appear. It covers the bounding boxes of the connection lines, minus the
+    insides of the boxes that they connect. The borders of those boxes are included, because the dots overlap them.
     """
     region = QRegion()
     for course in courses:
@@ -220,7 +220,7 @@ def _dot_region(courses: tuple[Course, ...], covers: tuple[Cover, ...]) -> QRegi
 
 
 def redraw_wires(painter: QPainter, layout: StageLayout, wires: list[Wire], theme: Theme, *, has_peers: bool) -> None:
-    """Redraw only the connection lines in an existing image, leaving the cards untouched."""
+    """Redraw only the connection lines in an existing image, leaving the nodes and clients untouched."""
     painter.save()
     painter.setClipRegion(_visible_region(layout, has_peers=has_peers))
     painter.fillRect(0, 0, int(layout.size[0]), int(layout.size[1]), colour(theme.bg))
@@ -230,8 +230,8 @@ def redraw_wires(painter: QPainter, layout: StageLayout, wires: list[Wire], them
 
 
 def _visible_region(layout: StageLayout, *, has_peers: bool) -> QRegion:
-    """Return the region in which connection lines are visible. It covers the spaces between the broker cards, and the area between the
-    brokers and the clients.
+    """Return the region in which connection lines are visible. It covers the gaps between the brokers, and the area between the brokers and
+    the clients.
     """
     band = layout.links
     region = QRegion(0, int(band.top()), int(layout.size[0]), int(_bottom(layout) - band.top()))

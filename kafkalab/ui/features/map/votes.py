@@ -20,7 +20,7 @@ SHOWN_MS: Final = 1_200.0
 
 
 def has_fresh_votes(quorum: Quorum, now_ms: float) -> bool:
-    """Whether any vote is recent enough to be drawn."""
+    """Whether any quorum vote is recent enough to be drawn."""
     return bool(quorum.votes) and now_ms - quorum.votes[-1].at_ms < SHOWN_MS
 
 

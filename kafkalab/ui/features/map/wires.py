@@ -1,7 +1,7 @@
-"""Draws the connection lines (wires) in the cluster view, and the animated dots that move along them to show traffic.
+"""Draws the connection lines in the cluster view, and the animated dots that move along them to show traffic.
 
-During layout, each wire is converted to a list of points. An animation frame then only has to pick points from that list. All dots of the
-same color are painted in one call.
+During layout, each line is converted to a list of points. Drawing an animation frame then only requires picking points from that list. All
+dots of the same color are painted in one call.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ def wire_width(rate: float) -> float:
 
 
 def dot_speed(rate: float) -> float:
-    """Convert a traffic rate in bytes per second to a dot speed in pixels per second."""
+    """Convert a traffic rate (bytes per second) to the speed of the animated dots (pixels per second)."""
     if rate <= 0:
         return 0.0
     return min(max(SPEED_MIN * log10(max(rate, 10.0)) / 1.6, SPEED_MIN), SPEED_MAX)
@@ -52,7 +52,7 @@ def dot_speed(rate: float) -> float:
 
 Point = tuple[float, float]
 Cover = tuple[float, float, float, float]
-"""The left, top, right and bottom coordinates of a card."""
+"""The left, top, right and bottom coordinates of a box in the diagram."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +104,7 @@ def _path(course: Course) -> QPainterPath:
 
 @lru_cache(maxsize=SAMPLED_KEPT_MAX)
 def _visible_points(course: Course, covers: tuple[Cover, ...]) -> list[QPointF]:
-    """Return the points of a curve that are not hidden behind a card.
+    """Return the points of a curve that are not hidden behind a box on the map.
 
     The result is cached, because many curves stay the same when the layout is recomputed. When a client connects or disconnects, the lines
     between brokers do not move, and other lines often return to earlier positions.
@@ -135,13 +135,15 @@ class Wire:
     rate: float = 0.0  # bytes per second
     phase: float = 0.0
     points: list[QPointF] = field(default_factory=list)
-    speed: float = field(init=False)  # dot speed in pixels per second
+    speed: float = field(init=False)  # the speed of the animated dots, in pixels per second
 
     def __post_init__(self) -> None:
         self.speed = dot_speed(self.rate) if self.kind in MOVING_KINDS else 0.0
 
     def sample(self, covers: Sequence[Cover]) -> None:
-        """Compute the positions that the animated dots can take along this line. Positions behind a card are skipped."""
+        """Compute the positions that the animated dots can take along this line. Positions that are hidden behind a node or client are
+        skipped.
+        """
         if self.kind not in MOVING_KINDS:
             return
         box = self.course.path().controlPointRect()
@@ -160,7 +162,7 @@ class Wire:
         return self.points[int(self.phase / POINT_STEP_PX) % step :: step]
 
     def advance(self, span_s: float) -> None:
-        """Advance the dot animation by ``span_s`` seconds."""
+        """Advance the animated traffic dots by ``span_s`` seconds."""
         self.phase = (self.phase + self.speed * span_s) % DOT_SPACING_PX
 
 

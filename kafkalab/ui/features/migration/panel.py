@@ -21,7 +21,7 @@ STAGES: Final = 6
 
 
 class _StoreCard(QFrame):
-    """A card that represents one of the two metadata stores, ZooKeeper or KRaft."""
+    """A widget that represents one of the two metadata stores, ZooKeeper or KRaft."""
 
     def __init__(self, title: str) -> None:
         super().__init__()

@@ -74,7 +74,7 @@ class MigrationOutline:
 
     @property
     def status(self) -> str:
-        """Describe the current or next step."""
+        """Describe the current or next migration step."""
         level = self.level
         if level.is_busy:
             doing = "" if level.step is None else tr("Now: {step}").format(step=step_words(level.step, level.node_ids, self._say))
@@ -112,7 +112,7 @@ class MigrationOutline:
 
     @property
     def of_kraft(self) -> str:
-        """Describe the KRaft controllers' current role."""
+        """Describe what the KRaft controllers are doing at this stage of the migration."""
         if self.is_final:
             return tr("Holds the metadata in __cluster_metadata.")
         if self._driver is None:
@@ -133,7 +133,7 @@ class MigrationOutline:
 
     @property
     def stages(self) -> list[MigrationStage]:
-        """The stages, in order."""
+        """The migration stages, in order."""
         modes, copied = self._modes, self._cluster.migration.copied
         count = len(modes.brokers)
         flagged = sum(mode is not MetadataMode.ZOOKEEPER for mode in modes.brokers.values())

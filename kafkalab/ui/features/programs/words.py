@@ -70,8 +70,8 @@ def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
         return _crash_text(program), Tone.ERROR
     if program.failure:
         return tr_message(program.failure), Tone.ERROR
-    # Prefer the error that the broker recorded over the one that the client reported. The broker includes the relevant values, and also
-    # sees errors that the client library silently retries.
+    # Prefer the broker's record of the error to the client's. The broker's version includes the relevant values, and the broker also sees
+    # errors that the client library silently retries.
     given = newest_error(connection.level for connection in cluster.connections.values() if connection.level.client_id == program.spec.name)
     if given is not None and cluster.now_ms - given.last_ms < ERROR_SHOWN_MS:
         return f"{format_clock_second(given.last_ms)} {error_words(given)}", Tone.WARN

@@ -1,1 +1,1 @@
-"""Saves the session recording, and compares two points in time."""
+"""The UI for saving a recording of the session, and for comparing the cluster's state at two points in time."""

@@ -1,4 +1,4 @@
-"""Shows the application that was involved in a test failure when the user opens the test's recording."""
+"""When the user opens a failed test's recording, this module shows the application that was involved in the failure."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from kafkalab.ui.shell.parts.stage import CLIENT
 
 
 def involved_application(cluster: ClusterModel) -> Application | None:
-    """Return the application that was most likely involved in a test failure, based on its warnings and errors.
+    """Return the application that was most likely involved in a test failure, based on each application's warnings and errors.
 
     Return None if only the cluster itself has a problem. If neither the cluster nor any application has a problem, return the application
     that ran last.

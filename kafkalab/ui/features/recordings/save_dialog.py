@@ -55,7 +55,7 @@ def save(context: WindowContext, path: Path, *, contents: bool) -> None:
     assert history.recording is not None
     recording, attachment = history.recording.copy(), history.live.attachment
     if context.has_cluster:
-        # Take the initial nodes from the first checkpoint. It is the only checkpoint whose node list has not been modified by telemetry.
+        # Read the initial node list from the first checkpoint, because later checkpoints include changes from telemetry.
         nodes = history.checkpoints[0].restore().nodes.values()
         recording.about = replace(
             recording.about,

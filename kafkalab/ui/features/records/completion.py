@@ -12,8 +12,8 @@ from kafkalab.ui.widgets.basic import Completer
 
 
 class FieldCompleter(Completer):
-    """Autocompletes field names in the record filter. The names are remembered from earlier queries on the topic, because a half-typed
-    filter returns no records to take them from.
+    """Autocompletes field names in the record filter. The names come from earlier queries on the topic. The current results cannot be used,
+    because a partially typed filter returns no records.
     """
 
     def __init__(self, field: QLineEdit, records: RecordsModel) -> None:

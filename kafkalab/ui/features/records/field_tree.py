@@ -27,7 +27,7 @@ class FieldTree(ValueTree):
         super().__init__(tr("Fields"))
 
     def show_tree(self, root: JsonNode) -> None:
-        """Show the children of ``root``. ``root.name`` identifies this data in filter expressions, and may be empty."""
+        """Show the children of ``root``. ``root.name`` is the prefix of their paths in filter expressions, and may be empty."""
         self.clear()
         self.setRootIsDecorated(any(child.size for child in root.children))
         self.addTopLevelItems(_items(root, str(root.name)))

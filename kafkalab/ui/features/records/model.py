@@ -37,7 +37,7 @@ CACHED_ROWS_MAX: Final = 4000
 MARGIN_ROWS: Final = 30
 
 Run = tuple[str, str]
-"""A piece of a cell's text, as a (text, tone) pair. The tone is the name of a theme color, or "match" to highlight a search result."""
+"""A piece of a cell's text, as a (text, color) pair. The color is the name of a theme color, or "match" to highlight a search result."""
 
 
 class Line(NamedTuple):
@@ -57,7 +57,7 @@ class RecordsModel(QAbstractTableModel):
         self.listing: RemoteListing | None = None
         self.status = Status(is_busy=False)
         self.mistake = ""
-        """The error in the most recently submitted filter."""
+        """The error message for the most recently submitted filter, if that filter is invalid."""
         self.is_live = False
         self.is_in_time_order = True
         """Whether all fetched rows are in timestamp order. This is not guaranteed, because rows are in log order and producers set the

@@ -32,7 +32,9 @@ STARTS: Final = tuple(Start)
 
 
 class QueryBar(QWidget):
-    """The query fields. The topic and partition are taken from the current selection, unless the bar is used for the metadata log."""
+    """The input fields for a record query. The topic and partition are taken from the current selection, except when querying the metadata
+    log.
+    """
 
     changed = Signal()
 

@@ -20,7 +20,9 @@ PADDING: Final = 8
 HOLD_MS: Final = 100
 FITTED_WIDTH_MIN: Final = 76
 FITTED_SHARES: Final = {OFFSET: 0.2, TIME: 0.3, KEY: 0.3, HEADERS: 0.13}
-"""Maps each auto-sized column to its maximum fraction of the table width. These columns are sized to fit the first rows of each topic."""
+"""Maps each auto-sized column to the largest fraction of the table width that it may use. These columns are sized to fit the first records
+loaded from a topic.
+"""
 
 
 class RecordsTable(RowTable):

@@ -79,7 +79,9 @@ class FilterBar(QWidget):
         self.show_picked("")
 
     def show_picked(self, title: str) -> None:
-        """Replace the filter field with the title of the traced item. If the title is empty, show the filter field again."""
+        """Hide the filter field and show ``title``, which describes what the user is tracing. If the title is empty, show the filter field
+        again.
+        """
         self.title.set_text(title)
         for widget in (self.field, self.examples, self.back, self.title):
             widget.setVisible(bool(title) == (widget in (self.back, self.title)))

@@ -74,15 +74,15 @@ def lines_of_page(rows: Sequence[Row], top: int, count: int, *, is_last: bool, s
 
 
 def _first_line(rows: Sequence[Row], place: int) -> MessageLine:
-    """Return the first message to draw for a captured row. This is normally the request. A ZooKeeper watch event has no request, so the
-    server's notification is returned instead.
+    """Return the first message to draw for a captured exchange. This is normally the request. A ZooKeeper watch event has no request, so
+    the server's notification is returned instead.
     """
     return MessageLine(rows[place].arrived_ms, place, rows[place].api_key == ZOOKEEPER_EVENT)
 
 
 class LaneHeads(QWidget):
-    """The header of the sequence diagram, which names each client and node. This widget also draws the diagram itself onto the
-    table below.
+    """The header of the sequence diagram, which shows the name of each client and node. This widget also paints the body of the diagram
+    over the table below it.
     """
 
     def __init__(self, wording: RowWording) -> None:

@@ -29,7 +29,7 @@ _LATENCY_TIP: Final = translatable(
 
 
 class RequestsModel(QAbstractTableModel):
-    """The table model for captured requests. Rows are decoded lazily, when they are accessed."""
+    """The table model for captured requests. Rows are not decoded until they are accessed."""
 
     def __init__(self, wording: RowWording) -> None:
         super().__init__()

@@ -34,8 +34,8 @@ NARROW_WIDTHS: Final = {CLIENT: 104, API: 126}
 class RequestsTable(RowTable):
     """The request table, which paints all rows in one pass.
 
-    In sequence diagram mode, a request and its response are drawn on separate lines, so a row needs two lines on average. Other messages
-    may appear between those two lines.
+    In sequence diagram mode, a request and its response are drawn on separate lines, possibly with other messages between them. A row
+    therefore needs two lines on average.
     """
 
     chosen = Signal()

@@ -34,7 +34,9 @@ class RowWords(NamedTuple):
 
 
 class RowWording:
-    """Formats rows and caches the text, because formatting requires decoding both the request and the response. Thread-safe."""
+    """Formats captured requests for display. The text is cached, because formatting requires decoding both the request and the response.
+    Thread-safe.
+    """
 
     def __init__(self, node_name: Callable[[int], str]) -> None:
         self.say = WindowVoice(node_name)

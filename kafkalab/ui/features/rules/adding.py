@@ -12,7 +12,7 @@ from kafkalab.ui.shell.context import WindowContext
 if TYPE_CHECKING:
     from kafkalab.ui.features.rules.held import HeldView
 
-# Page keys. They are persisted in settings files.
+# The identifiers of the two pages. They are stored in settings files.
 RULES: Final = "Rules"
 HELD: Final = "Held"
 

@@ -25,14 +25,16 @@ class Victim(NamedTuple):
     """The client or group that a fault targets. It is expressed as a set of conditions that match the target's requests."""
 
     usual: Rule
-    """A template for a fault injection rule. It matches the requests that the target typically sends, but does not specify a fault."""
+    """A template for a fault injection rule. It matches the requests that the targeted client typically sends. The fault itself is left
+    unset.
+    """
     classics: dict[str, dict[str, Any]]
-    """The conditions for each applicable preset fault, keyed by preset name."""
+    """Maps the name of each applicable preset fault to the conditions that a request must match to trigger it."""
 
 
 def of_group(cluster: ClusterModel, group: Group) -> Victim:
-    """Build the rule conditions for injecting a fault into a group. The fault that simulates a leader change cannot match on the group id,
-    because it acts on Fetch requests, which do not carry one. Instead, it targets the first member that has assigned partitions.
+    """Build the conditions that restrict each fault rule to this group. The leader change fault is a special case: it applies to Fetch
+    requests, which have no group id, so it targets the first member that has assigned partitions.
     """
     own = {"group": group.group_id}
     if group.is_share_type:
@@ -76,7 +78,7 @@ def of_client(cluster: ClusterModel, entry: ClientEntry) -> Victim:
             classics["expired-session"] = {**own, "group": group}
     api = "Produce" if written is not None else "OffsetCommit" if group else "Fetch" if entry.reads else "Produce"
     usual = Rule(api=api, group=group, **own) if api == "OffsetCommit" else Rule(api=api, **on_topic)
-    # Offer all presets if the client has not produced or consumed yet, because it could do either.
+    # Offer all preset faults if the client has not produced or consumed yet, because it could be either a producer or a consumer.
     return Victim(usual, classics or dict.fromkeys(CLASSICS, own))
 
 
@@ -85,8 +87,8 @@ def _topics(entry: ClientEntry) -> set[str]:
 
 
 def _distinguishing_topic(cluster: ClusterModel, entry: ClientEntry) -> str | None:
-    """Find a topic that only this client uses. The topic distinguishes the client from the application's other producers or consumers with
-    the same client id.
+    """Find a topic that only this client uses. If several of the application's clients share a client id, the topic tells this client apart
+    from the others.
     """
     used_by_others: set[str] = set()
     for other in entries_of(cluster, entry.key.application):
@@ -97,8 +99,8 @@ def _distinguishing_topic(cluster: ClusterModel, entry: ClientEntry) -> str | No
 
 
 def of_application(cluster: ClusterModel, name: str) -> Victim:
-    """Build the rule conditions for injecting a fault into all of an application's clients. The conditions still match after the
-    application restarts.
+    """Build the rule conditions for injecting a fault into every client in an application. The conditions still match after the application
+    restarts.
     """
     own: dict[str, Any] = {"app": name}
     application = cluster.applications[name]

@@ -58,7 +58,7 @@ class RuleCard(QFrame):
         hbox(*parts, on=self, margins=(DOCK_PADDING, 6, 8, 6), spacing=10)
 
     def show_state(self, state: RuleState) -> None:
-        """Update the counters shown on the rule's card."""
+        """Update the counters that are displayed for the fault rule."""
         self._state = state
         for button in (self.edit, self.switch, self.remove):
             button.setEnabled(not self._context.is_past)
@@ -121,7 +121,7 @@ def _topics_of(cluster: ClusterModel, rule: Rule) -> tuple[set[str], set[str]]:
 
 
 class _Cards(StageView):
-    """A column of cards. Cards are reused across refreshes, so their buttons keep the focus."""
+    """A column of :class:`RuleCard` widgets. The widgets are reused across refreshes, so their buttons keep the focus."""
 
     PARTS = (Part.RULES, Part.RATES)
 
@@ -134,7 +134,7 @@ class _Cards(StageView):
     def _show_cards(self, states: Sequence[RuleState]) -> None:
         for gone in self.cards.keys() - {state.id for state in states}:
             card = self.cards.pop(gone)
-            # Take the focus away from the card before removing it. Otherwise, Qt would move the focus to a button on the next card.
+            # Move the keyboard focus out of the rule's widget before removing it. Otherwise, Qt would focus one of the next rule's buttons.
             if card.isAncestorOf(self.window().focusWidget()):
                 self.setFocus()
             self._stack.removeWidget(card)
@@ -171,8 +171,8 @@ class RulesView(_Cards):
 
 
 class RuleBanners(_Cards):
-    """Shows the active fault injection rules. A rule that has finished stays visible until the user leaves the page. This lets the user see
-    that the rule fired, and keeps the list from jumping.
+    """Shows the active fault injection rules. A rule that is no longer active stays visible until the user leaves the page. This lets the
+    user see that the rule fired, and keeps the list from jumping.
     """
 
     def __init__(self, context: WindowContext) -> None:

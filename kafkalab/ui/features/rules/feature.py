@@ -30,7 +30,7 @@ HELP_PAGE: Final = "rules.md#in-the-app"
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. For an attached cluster, the pages are omitted and the actions are unavailable."""
+    """Install the fault rules feature. For an external cluster, its pages are omitted and its actions are unavailable."""
     _add_actions(context)
     _add_inject_action(context)
     add_request_actions(context)
@@ -125,8 +125,8 @@ def _add_actions(context: WindowContext) -> None:
 
 
 def _add_inject_action(context: WindowContext) -> None:
-    """Add the *Inject fault…* action, which opens a menu of faults. In a context menu, the faults appear as a submenu. From the button or
-    the command palette, they appear as a popup.
+    """Add the *Inject fault…* action, which opens a menu of faults. In a context menu, this is a submenu. When the action is run from its
+    button or the command palette, it is a popup menu.
     """
     menu = QMenu(context.window, toolTipsVisible=True)
 

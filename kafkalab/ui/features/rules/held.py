@@ -1,4 +1,4 @@
-"""Lists the requests that fault injection rules have paused (held), and lets the user edit the selected request."""
+"""Lists the requests that were paused by fault injection rules, and lets the user edit the selected request."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ USUALLY_EDITED: Final = (".value", ".committed_offset", ".fetch_offset")
 
 
 class HeldRow(NamedTuple):
-    """A snapshot of a held request, shown as a table row."""
+    """A table row for a request that a fault rule is holding. The row is a snapshot."""
 
     held: HeldRequest
     now_ms: float
@@ -120,7 +120,7 @@ class HeldEditor(QWidget):
         return bool(self._typed)
 
     def begin_editing(self) -> None:
-        """Focus the first record value or offset field. If there is no such field, focus the first field."""
+        """Focus the first input field that contains a record value or an offset. Fall back to the first field in the form."""
         if path := min(self.inputs, key=lambda path: not path.endswith(USUALLY_EDITED), default=None):
             self.inputs[path].setFocus()
 
@@ -214,8 +214,8 @@ class HeldView(StageView):
         super().refresh()
         cluster = self._context.cluster
         rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
-        # Keep the editor for any request that is still held in the live cluster. Otherwise, rewinding would discard the user's edits to
-        # that request.
+        # Keep a request's editor as long as a fault rule is holding that request in the live cluster. Otherwise, viewing an earlier point
+        # in time would discard the user's edits.
         for gone in self._editors.keys() - {
             held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()
         }:

@@ -32,7 +32,9 @@ FINDING_KINDS: Final = ("rejected-schema", "unknown-schema-id", "record-without-
 
 
 def install(context: WindowContext) -> None:
-    """Install the feature. Schemas have no history, so the page shows the live registry even while the UI is rewound."""
+    """Install the feature. KafkaLab does not record past states of the registry, so the page shows the current schemas even after the user
+    rewinds.
+    """
     SchemasPage(context).install()
 
 

@@ -1,4 +1,6 @@
-"""Shows the list of a registry's subjects next to the details of the selected subject. The tab sends requests only while it is visible."""
+"""The tab that lists a schema registry's subjects and shows the details of the selected one. It queries the registry only while it is
+visible.
+"""
 
 from __future__ import annotations
 
@@ -94,7 +96,8 @@ class SubjectsTab(QWidget):
         self.panel.update_topic_link()
         polls = revision is None or self._has_failed or bool(self.panel.name and self.panel.loaded is None)
         is_due = revision != self._revision or (polls and time.monotonic() >= self._poll_at_s)
-        # Let in-flight requests finish. If every change restarted them, a constantly changing registry would never finish loading.
+        # Let in-flight requests finish. If every change restarted them, the tab would never finish loading while the registry keeps
+        # changing.
         if is_due and not self._is_loading and not self.panel.is_loading:
             self._revision, self._poll_at_s, self._is_loading = revision, time.monotonic() + POLL_INTERVAL_S, True
             self._query.run(lambda job: registry_at(address).subjects(), self._show_subjects, self._fail)

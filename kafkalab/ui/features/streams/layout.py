@@ -24,7 +24,7 @@ NODE_WIDTH: Final = 232
 LINE_HEIGHT, TWO_LINES_HEIGHT = 24, 38
 GAP: Final = 16
 LABEL_GAP: Final = 30
-"""The gap to leave between two layers of the graph if an edge between them needs room for a rate and lag label."""
+"""The gap between two layers of the graph when an edge between them is labeled with its rate and lag."""
 SLOPE_MIN, SLOPE_GAP_MAX = 1 / 6, 56
 """Nearly horizontal edges are hard to tell apart. The gap between two layers is therefore widened until every edge has a slope of at least
 ``SLOPE_MIN``. The gap never grows beyond ``SLOPE_GAP_MAX``.

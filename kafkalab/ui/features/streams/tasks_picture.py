@@ -33,7 +33,7 @@ CHIPS_IN_ROW: Final = 5
 
 @dataclass(slots=True)
 class TaskCard:
-    """A card that shows either one instance's tasks or the unassigned tasks."""
+    """A box in the diagram that shows either one instance's tasks or the unassigned tasks."""
 
     title: str
     detail: str = ""
@@ -53,13 +53,13 @@ class TaskCard:
 
     @property
     def sentences(self) -> list[str]:
-        """The card's text, excluding its title."""
+        """The lines of text displayed below the title."""
         roles = (("{tasks}" if self.tone is Tone.WARN else tr("active: {tasks}"), self.active), (tr("standby: {tasks}"), self.standby))
         return [self.detail, *(text.format(tasks=", ".join(tasks)) for text, tasks in roles if tasks), *(line for line, _ in self.lines)]
 
 
 def task_cards(words: ApplicationWords, now_ms: float) -> list[TaskCard]:
-    """Build one card per instance, sorted by name, followed by a card for the unassigned tasks."""
+    """Build a :class:`TaskCard` for each application instance, sorted by name, plus a final one for the unassigned tasks."""
     application = words.application
     instances = sorted(application.instances.values(), key=lambda instance: (instance.name, instance.process_id))
     cards = {instance.process_id: _card(instance, words, now_ms) for instance in instances}

@@ -1,4 +1,4 @@
-"""Builds the text that the diagrams and the table show for a Streams application's topology nodes and tasks. Does not use Qt."""
+"""Builds the display text for a Streams application's topology nodes and tasks. The diagrams and the table both use it. Does not use Qt."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ class ApplicationWords:
         return node.name.removeprefix(self._prefix) if node.kind == "topic" and self.is_internal(node.name) else node.name
 
     def detail(self, node: GraphNode) -> str:
-        """Describe a node's type and state."""
+        """Describe the type and state of a node in a Streams topology."""
         if node.kind == "topic":
             if (topic := self._cluster.topics.get(node.name)) is None:
                 return tr("not created yet") if self.is_internal(node.name) else tr("does not exist")
@@ -123,8 +123,8 @@ class ApplicationWords:
         return f"{format_rate(0 if meter is None else meter.rate)} · {lag}"
 
     def writing(self, node: GraphNode) -> str:
-        """Return the label for a topic's incoming edges. It shows the topic's growth rate. For a changelog topic, it also shows the lag of
-        any stores that are being restored.
+        """Return the label for a topic's incoming edges in the graph. The label shows the topic's growth rate. For a changelog topic, it
+        also shows the lag of any state stores that are being restored.
         """
         if node.kind != "topic" or node not in self._ends or (known := self._cluster.topics.get(node.name)) is None:
             return ""

@@ -18,7 +18,7 @@ class ReplicaRow(NamedTuple):
 
     partition: Partition
     replica: Replica
-    offsets: str  # what the log view shows for this replica, as text
+    offsets: str  # a text version of this replica's row in the log view
 
 
 REPLICAS: Final[tuple[Column[ReplicaRow], ...]] = (

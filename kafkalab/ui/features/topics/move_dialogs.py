@@ -1,4 +1,4 @@
-"""Dialogs for previewing, starting and throttling replica reassignments."""
+"""Dialogs for previewing, starting and throttling partition reassignments."""
 
 from __future__ import annotations
 
@@ -147,7 +147,9 @@ class MoveDialog(ChangeDialog):
 
 
 class PlanDialog(MoveDialog):
-    """Proposes a plan that reassigns one topic, or all topics, to the selected brokers. The plan can also change the replication factor."""
+    """A dialog that proposes a plan for moving one topic, or all topics, to the selected brokers. The plan can also change the replication
+    factor.
+    """
 
     def __init__(self, context: WindowContext, topic: str) -> None:
         super().__init__(context, {})

@@ -36,7 +36,7 @@ def ask_to_delete_records(context: WindowContext, order: Order) -> None:
 
 def ask_to_clean(context: WindowContext, order: Order) -> None:
     """Show what retention and compaction will delete, and ask for confirmation. If there is nothing to delete, send the command without
-    asking. The broker's error message then tells the user why nothing can be deleted.
+    asking, so that the broker's error message can tell the user why.
     """
     cluster, values = context.cluster, order.asked.values
     topic = cluster.topics.get(values["topic"])

@@ -24,7 +24,7 @@ ASK_INTERVAL_S: Final = 2.0
 
 
 class ReplicasTab(StageView):
-    """The Replicas tab, which shows the replica grid below its action buttons."""
+    """The Replicas tab, which shows action buttons above a grid of replicas."""
 
     PARTS = (Part.TOPICS, Part.PARTITIONS, Part.NODES, Part.RATES)
 

@@ -83,7 +83,7 @@ def _newest(row: SegmentRow) -> str:
 
 
 def _age(row: SegmentRow) -> str:
-    # Show a dash for a negative age, which can occur when record timestamps are in the future.
+    # Show a dash if the segment's age is negative. This can happen when record timestamps are in the future.
     return "–" if row.age_ms < 0 else format_ago(row.age_ms)
 
 

@@ -71,7 +71,7 @@ class SegmentsPanel(QWidget):
         """Show the current state of the given partition."""
         self._partition = partition
         replica = None if partition is None else main_replica(partition)
-        # Segments cannot be shown for an attached (external) cluster, because the Kafka protocol has no request that lists them.
+        # Segments cannot be shown for an external cluster, because the Kafka protocol has no request that lists them.
         self._head.setVisible(replica is not None and self._cluster.attachment is None)
         if partition is not None and replica is not None:
             if self.table_button.isChecked():

@@ -1,1 +1,1 @@
-"""The UI for demo traffic."""
+"""The UI for the demo workload."""

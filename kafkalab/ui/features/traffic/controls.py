@@ -41,7 +41,7 @@ def step_of(rate: float) -> int:
 
 
 class TrafficControls(QWidget):
-    """The demo traffic controls, used in both the inspector and the dialog."""
+    """The controls for demo traffic, used in both the inspector and the dialog."""
 
     rate_wanted = Signal(float)
     acks_wanted = Signal(str)

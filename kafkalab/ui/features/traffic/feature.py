@@ -19,7 +19,7 @@ def install(context: WindowContext) -> None:
 
 
 class SampleTraffic(QObject):
-    """Shows the controls in the inspector while the demo producer is selected."""
+    """Shows the demo traffic controls in the inspector while the demo producer is selected."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context)

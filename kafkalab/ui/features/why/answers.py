@@ -71,8 +71,8 @@ def answer(cluster: ClusterModel, question: Question) -> Answer:
 
 
 def link_of(cluster: ClusterModel, thing: Thing) -> Link | None:
-    """Return a link to the resource mentioned in an explanation step, or None if that resource no longer has a page."""
-    # A client id can identify an application only if no other application uses the same id.
+    """Return a link to the resource that a step in the explanation refers to, or None if the UI no longer has a page for that resource."""
+    # Use the client id to identify the application only if no other application has the same client id.
     candidates = [
         name for name, application in cluster.applications.items() if thing.client_id and thing.client_id in application.client_ids
     ]

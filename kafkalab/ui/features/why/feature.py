@@ -1,4 +1,4 @@
-"""Adds the *Why?* action, which explains the selected item in the inspector."""
+"""Adds the *Why?* action, which uses the inspector to show an explanation of the selected item."""
 
 from __future__ import annotations
 

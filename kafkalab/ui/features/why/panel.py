@@ -31,8 +31,8 @@ from kafkalab.ui.widgets.painting import colour, pen
 DOT: Final = QPointF(8, 13)
 DOT_RADIUS: Final = 3.5
 REPORTED_WITHIN_MS: Final = 600.0
-"""Some explanation steps have no corresponding event, so their effect is not visible until the next periodic telemetry update. When the
-user clicks such a step, the UI seeks this many milliseconds past it.
+"""Some steps in an explanation have no corresponding event, so their effect appears only with the next telemetry update. Clicking such a
+step moves playback to this many milliseconds after the step.
 """
 
 
@@ -164,8 +164,8 @@ class WhyPanel(StageView):
 
     def _go_to_step(self, row: StepRow) -> None:
         context, step = self._context, row.step
-        # Remember the current time, so that the explanation is not rebuilt after the rewind. A rebuilt explanation would be incomplete,
-        # because the rewound model does not contain the later events.
+        # Remember the current time, so that rewinding does not rebuild the explanation. It would be incomplete, because the model does not
+        # contain the later events after a rewind.
         self._answered_ms = max(self._answered_ms, context.cluster.now_ms)
         context.show_moment(step.at_ms if step.event else min(step.at_ms + REPORTED_WITHIN_MS, self._answered_ms))
         thing = step.thing

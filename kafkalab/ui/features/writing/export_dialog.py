@@ -34,7 +34,7 @@ class ExportDialog(RecordsDialog):
         self._formats = formats
         self._count = 0
         self._replaced: Path | None = None
-        """The file that the user has already been warned about overwriting."""
+        """The existing file for which an overwrite warning has already been shown."""
         self.source = Chooser(tr("Records to export"))
         self.source.addItems([source.title for source in sources])
         self.kind = Chooser(tr("Format"))

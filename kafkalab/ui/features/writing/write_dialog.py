@@ -97,7 +97,7 @@ class ResendDialog(WriteDialog):
         record.partition.activated.connect(self._mark_partition_chosen)
 
     def prefill(self, command: Call) -> None:
-        """Ignore the prefill request, so that the fields keep the original record's values."""
+        """Do nothing, so that the input fields keep the original record's values."""
 
     def draft(self) -> Draft:
         draft = super().draft()

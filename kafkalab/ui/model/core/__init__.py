@@ -1,1 +1,1 @@
-"""The entities and values that all parts of the model share."""
+"""The entity classes and value types that are used throughout the UI model."""

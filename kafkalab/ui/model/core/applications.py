@@ -1,4 +1,4 @@
-"""An application and its traffic, as the views display them."""
+"""The UI model of a client application and its traffic."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.rates import MISSED_ARRIVALS_MAX, SPARSE_WINDOW_MS
 
 RATE_WINDOW_MS: Final = 10_000.0
-"""The minimum period over which an application's record rate is averaged, once there is enough history. Averaging is needed because the
+"""An application's record rate is averaged over at least this period, once enough samples are available. Averaging is needed because the
 record counts arrive at irregular intervals.
 """
 IDLE_AFTER_MS: Final = 5_000.0
@@ -25,7 +25,7 @@ changing.
 
 @dataclass(slots=True)
 class TopicTraffic:
-    """The records that an application writes to a topic, or reads from it."""
+    """An application's produce or fetch traffic for one topic."""
 
     rate: float = 0.0  # records per second
     is_estimate: bool = False  # the rate was estimated from byte counts, not record counts
@@ -33,7 +33,7 @@ class TopicTraffic:
     counts: tuple[tuple[float, int], ...] = ()  # a (time, record count) pair for each recent change in the count
 
     def count(self, records: int, now_ms: float) -> None:
-        """Update the rate from the total number of records so far."""
+        """Update the record rate, given the cumulative record count."""
         if not self.counts or records < self.counts[-1][1]:
             self.counts = ((now_ms, records),)
         elif records > self.counts[-1][1]:
@@ -66,7 +66,7 @@ class Application:
     writes: dict[str, TopicTraffic] = field(default_factory=dict)  # keyed by topic name
     reads: dict[str, TopicTraffic] = field(default_factory=dict)
     seen_ms: float = 0.0  # when the application was last seen running
-    recent_instances: tuple[str, ...] = ()  # used to count the application's runs if ``summary`` is None
+    recent_instances: tuple[str, ...] = ()  # used to count how many times the application has started, if ``summary`` is None
     instances_seen: int = 0
 
     @property

@@ -13,7 +13,7 @@ ATTACHED_SOURCE: Final = "attached"
 
 @dataclass(frozen=True, slots=True)
 class Attachment:
-    """A client connection from the app to the cluster at a bootstrap address."""
+    """The settings that the app uses to connect to an external cluster as a client."""
 
     address: str
     is_read_only: bool = False

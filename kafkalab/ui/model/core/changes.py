@@ -12,20 +12,21 @@ class Part(StrEnum):
     """A part of the cluster model that views can monitor for changes."""
 
     NODES = "nodes"  # a node was added, or its state or address changed
-    QUORUM = "quorum"  # quorum votes; a member's state, epoch or leader; ZooKeeper sessions; or the controller in ZooKeeper mode
-    # Changes that affect only the members' high watermarks, log end offsets, zxids or remaining session times.
+    # A change to quorum votes, ZooKeeper sessions, the ZooKeeper-mode controller, or a quorum member's state, epoch or leader.
+    QUORUM = "quorum"
+    # Changes that affect only the quorum members' high watermarks, log end offsets or zxids, or the time left in ZooKeeper sessions.
     QUORUM_OFFSETS = "quorum_offsets"
     ZNODES = "znodes"  # znodes or their watches
     TOPICS = "topics"  # a topic was created, deleted or reconfigured
     PARTITIONS = "partitions"  # partition leaders, ISRs or replica roles
-    REPLICAS = "replicas"  # only replica offsets and sizes
+    REPLICAS = "replicas"  # only replica offsets or sizes changed
     CLIENTS = "clients"  # a client or connection was added or removed, or a connection failed
     APPLICATIONS = "applications"  # applications and their instances, topics and groups; for rates and lag, see RATES
     CONNECTIONS = "connections"  # a connection was opened, closed or updated
     RATES = "rates"  # all rates were recalculated, which happens a few times per second
     GROUPS = "groups"  # group state, members or assignment
     LAG = "lag"  # committed offsets and lag, updated whenever the rates are sampled
-    TRANSACTIONS = "transactions"  # a transaction, or a partition blocked by a transaction
+    TRANSACTIONS = "transactions"  # transactions, and the partitions that they are blocking
     TIMELINE = "timeline"  # rows were added, or recent rows were updated
     FAILOVER = "failover"  # the leadership periods or time markers in the failover view
     HEALTH = "health"  # the text of the health indicator
@@ -36,7 +37,7 @@ class Part(StrEnum):
     LEDGER = "ledger"  # ledger counts or entries
     LEDGER_ENTRIES = "ledger_entries"
     MIGRATION = "migration"  # the progress of a ZooKeeper to KRaft migration
-    JAVA = "java"  # the Connect workers and WordCount instances that the host runs
+    JAVA = "java"  # the Connect workers and WordCount instances that KafkaLab runs
     SCHEMAS = "schemas"  # the schema registry started or stopped, or its contents changed
     DROPPED = "dropped"  # the count of dropped events
 

@@ -34,8 +34,8 @@ METHODS: Final[Mapping[str, Method]] = MappingProxyType(
         "none": Method(translatable("no eligible replica"), Tone.ERROR),
     }
 )
-"""Election methods, keyed by the name that the controller reports. They are listed in the order that the controller tries them
-(KIP-966).
+"""The ways to elect a leader, keyed by the name that the controller reports. They are listed in the order in which the controller tries
+them (KIP-966).
 """
 _RAFT_STATES: Final = frozenset(
     {
@@ -77,7 +77,7 @@ class LeaderElection:
 
     @property
     def sign(self) -> Method:
-        """The label and color used to display the election method."""
+        """The label and color that indicate how the leader was elected."""
         return METHODS.get(self.method, Method(translatable("elected"), Tone.TEXT))
 
     @property

@@ -1,4 +1,4 @@
-"""The ZooKeeper ensemble: its servers, sessions and znodes, and the broker that is the controller."""
+"""Models the ZooKeeper ensemble: its servers, sessions and znodes, and which broker is the controller."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ class SessionSign(NamedTuple):
 
     words: str
     tone: Tone
-    left: str = UNKNOWN  # the remaining session time, without any other text
+    left: str = UNKNOWN  # just the time left until the session expires, formatted as text
     share_left: float = 0.0  # fraction of the session timeout that remains
 
 

@@ -46,7 +46,7 @@ class Node:
 
     node_id: int
     is_broker: bool = False
-    is_controller: bool = False  # a KRaft controller
+    is_controller: bool = False  # whether the node is a KRaft controller
     is_zookeeper: bool = False
     state: NodeState = NodeState.STARTING
     since_ms: float = 0.0  # wall-clock time of the last state change
@@ -97,12 +97,12 @@ class Node:
 
     @property
     def is_down(self) -> bool:
-        """Whether the node's process is not running."""
+        """Whether the node's process is down."""
         return self.state in DOWN_STATES
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """A :class:`Link` that identifies this node."""
         return Link.node(self.node_id)
 
 
@@ -185,7 +185,7 @@ class Replica:
     role: ReplicaRole = ReplicaRole.OFFLINE
     in_isr: bool = False  # Whether the replica is in the ISR committed by the controller. Can be true even if the broker is unresponsive.
     leader_epoch: int = -1
-    is_reported: bool = False  # whether the broker currently reports this replica
+    is_reported: bool = False  # whether this replica appears in its broker's current telemetry
     believes_it_leads: bool = False  # whether the replica's own broker considers it the leader
     believed_isr: tuple[int, ...] = ()  # the broker's own view of the ISR while it acts as leader
     log_start_offset: int = 0
@@ -217,7 +217,7 @@ class Partition:
     isr: tuple[int, ...] = ()  # as committed by the controller
     silent: tuple[int, ...] = ()  # unresponsive ISR members, which block acks=all writes
     elr: tuple[int, ...] = ()  # eligible leader replicas, which are outside the ISR but have every committed record
-    last_known_elr: tuple[int, ...] = ()  # the last known leader, while the partition has no leader
+    last_known_elr: tuple[int, ...] = ()  # the last known leader; set while the partition has no leader
     adding: tuple[int, ...] = ()  # replicas being added by a reassignment
     removing: tuple[int, ...] = ()  # replicas that will be removed when the reassignment completes
     recovering: bool = False  # the leader was elected uncleanly and has not recovered yet
@@ -229,7 +229,8 @@ class Partition:
     # The time at which uncommitted records started waiting for the high watermark to advance, or -1 if all records are committed.
     uncommitted_since_ms: float = -1.0
     is_stalled: bool = False  # records have remained uncommitted long enough to affect producers
-    awaited_offset: int = -1  # the offset that the high watermark must reach to complete a commit latency measurement; -1 if not measuring
+    # The commit latency measurement ends when the high watermark reaches this offset; -1 if no measurement is in progress.
+    awaited_offset: int = -1
     awaited_since_ms: float = -1.0
     slow_commit_ms: float = 0.0  # duration of the latest commit if it was slow, otherwise 0
     slow_commit_at_ms: float = -1.0
@@ -248,7 +249,7 @@ class Partition:
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """A :class:`Link` that identifies this node."""
         return Link.of_partition(self.topic, self.partition)
 
     @property
@@ -258,7 +259,7 @@ class Partition:
 
     @property
     def is_leaderless(self) -> bool:
-        """Whether no broker can accept writes."""
+        """Whether no broker can accept writes for this partition."""
         return self.serving_leader < 0
 
     @property
@@ -335,7 +336,7 @@ class Topic:
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """A :class:`Link` that identifies this node."""
         return Link.topic(self.name)
 
     @property
@@ -371,7 +372,7 @@ class Connection:
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """A :class:`Link` that identifies this node."""
         return Link.connection(self.key.node_id, self.key.connection_id)
 
 
@@ -410,7 +411,7 @@ class Client:
     connections: set[ConnectionKey] = field(default_factory=set)
     produce_rate: float = 0.0
     fetch_rate: float = 0.0
-    subtitle: str = ""  # the second line of the client's card
+    subtitle: str = ""  # the second line of text shown for the client on the cluster map
     principal: str = ""  # empty if the client has not authenticated
     exceeded_quota: str = ""  # the quota that is causing the client to be throttled
     since_ms: float = 0.0  # when the client's first connection was reported
@@ -444,7 +445,7 @@ class GroupPartition:
     sampled: tuple[int, int] = (-1, -1)  # the committed offset and the high watermark from which the lag was computed
     lag: int = 0  # records between the committed offset and the high watermark, as of the last sample
     lag_ms: float = 0.0  # how long the group has been lagging, measured from ``behind_since_ms``
-    behind_since_ms: float = -1.0  # When the high watermark passed the committed offset, or -1 if there is no lag.
+    behind_since_ms: float = -1.0  # The time at which the high watermark passed the committed offset, or -1 if there is no lag.
     member_id: str = ""  # the member that this partition is assigned to; empty if unassigned
     lag_changes: Trail = field(default_factory=partial(Trail, "dqd", HISTORY_POINTS_MAX))  # rows of (time, lag, behind_since_ms)
 
@@ -525,7 +526,7 @@ class Group:
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """A :class:`Link` that identifies this node."""
         return Link.group(self.group_id)
 
 
@@ -555,7 +556,7 @@ class Transaction:
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """A :class:`Link` that identifies this node."""
         return Link.transaction(self.transactional_id)
 
 

@@ -22,8 +22,8 @@ from kafkalab.ui.theme.formats import format_ms
 BANDS_PER_ROW_MAX: Final = 128
 MARKS_MAX: Final = 256
 ELECTIONS_WINDOW_MS: Final = 1_000.0
-"""A leader election is attributed to the fencing of a broker if it follows within this time. The failover view shows the number of such
-elections on the fenced broker's marker.
+"""A leader election that happens within this time after a broker is fenced is assumed to be caused by the fencing. The failover view shows
+the number of such elections on the fenced broker's marker.
 """
 FIRST_WRITE_WINDOW_MS: Final = 10_000.0
 
@@ -107,7 +107,7 @@ class FailoverHistory:
         self._written: tuple[float, float] | None = None  # the earliest and latest times at which a new leader acknowledged its first write
 
     def take_changed(self) -> bool:
-        """Whether anything changed since the last call."""
+        """Return whether anything has changed since the last call."""
         changed, self._changed = self._changed, False
         return changed
 
@@ -131,11 +131,13 @@ class FailoverHistory:
             _extend(row, -1, row[-1].epoch, at_ms)
 
     def hold(self, tp: TopicPartition, silent: tuple[int, ...], at_ms: float) -> None:
-        """Record that acks=all writes are now blocked. ``silent`` lists the unresponsive ISR members that block them, if known."""
+        """Record that acks=all writes are now blocked. ``silent`` lists the unresponsive ISR members that the writes are waiting for, if
+        known.
+        """
         row = self.waits.setdefault(tp, [])
         if row and row[-1].end_ms < 0:
-            # Writes are already blocked, so extend the existing period instead of starting a new one. Producers see one continuous delay,
-            # no matter how many replicas cause it.
+            # Writes are already blocked, so extend the current blocked period instead of starting a new one. Producers see one continuous
+            # delay, no matter how many replicas cause it.
             together = {*row[-1].silent, *silent}
             if len(together) > len(row[-1].silent):
                 row[-1].silent = tuple(sorted(together))
@@ -160,7 +162,7 @@ class FailoverHistory:
         self._changed = True
 
     def lead_quorum(self, leader: int, epoch: int, at_ms: float) -> float:
-        """Record a new active controller. Works like :meth:`lead`."""
+        """Record a new active controller, in the same way that :meth:`lead` records a new partition leader."""
         self._changed = True
         return _extend(self.quorum, leader, epoch, at_ms)
 
@@ -177,8 +179,8 @@ class FailoverHistory:
             self._changed = True
 
     def offices(self, since_ms: float = 0.0) -> list[RoleHistory]:
-        """Return the leadership histories of cluster-wide roles, such as the controller. Histories that ended before ``since_ms`` are
-        omitted. The failover view shows these histories above the partitions.
+        """For each cluster-wide role, such as the controller, return the history of which node held it. Histories that ended before
+        ``since_ms`` are omitted. The failover view shows these histories above the partitions.
         """
         rows = (
             RoleHistory(tr("ZooKeeper"), tr("the ensemble"), translatable("ZooKeeper {id}"), Link.ensemble(), self.ensemble),
@@ -237,8 +239,8 @@ class FailoverHistory:
         self._changed = True
 
     def mark_fenced(self, at_ms: float, words: str, link: Link) -> None:
-        """Add an event marker for a fenced broker. The marker's label is updated later with the resulting leader elections and the time at
-        which writes resumed.
+        """Add a marker to the failover view when a broker is fenced. The marker's label is updated later to show the resulting leader
+        elections and when writes resumed.
         """
         self._fencing = self.mark(at_ms, words, Tone.WARN, link)
         self._fencing_words = words
@@ -246,8 +248,8 @@ class FailoverHistory:
         self._written = None
 
     def count_election(self, at_ms: float) -> None:
-        """Count a leader election. If the election closely follows the fencing of a broker, it is included in the election count on that
-        broker's marker.
+        """Count a leader election. If a broker was fenced just before the election, update the election count shown for that fencing
+        event.
         """
         mark = self._fencing
         if mark is not None and 0 <= at_ms - mark.at_ms <= ELECTIONS_WINDOW_MS:
@@ -255,8 +257,8 @@ class FailoverHistory:
             self._describe_fencing(mark)
 
     def count_first_write(self, at_ms: float) -> None:
-        """Record that a newly elected leader has acknowledged its first write. The earliest and latest first-write times are shown on the
-        marker for the most recently fenced broker.
+        """Record that a newly elected leader has acknowledged its first write. The failover view shows the earliest and latest of these
+        times next to the most recent broker fencing.
         """
         mark = self._fencing
         if mark is None or not self._elections or not 0 <= at_ms - mark.at_ms <= FIRST_WRITE_WINDOW_MS:

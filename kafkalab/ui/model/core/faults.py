@@ -1,6 +1,6 @@
-"""Tracks and describes network links with injected faults.
+"""Tracks and describes the network links that are affected by injected faults.
 
-Each endpoint of a link is called a party. A party is either a single node or all clients together. Faults are reported separately for each
+Each endpoint of a link (``party`` in the code) is either a single node or the set of all clients. Faults are reported separately for each
 direction. Both directions are stored together here, because the UI draws a link as a single line.
 """
 
@@ -39,7 +39,7 @@ def describe_direction(state: LinkState) -> str:
 
 
 def describe_offset(seconds: float) -> str:
-    """Describe a clock offset, such as ``1 h 00 min ahead`` or ``2.5 s behind``."""
+    """Format a clock offset as text, such as ``1 h 00 min ahead`` or ``2.5 s behind``."""
     size = abs(seconds)
     span = tr("{seconds} s").format(seconds=f"{size:g}") if size < 60 else format_span(size * 1000)
     return tr("{span} ahead").format(span=span) if seconds > 0 else tr("{span} behind").format(span=span)
@@ -47,8 +47,8 @@ def describe_offset(seconds: float) -> str:
 
 @dataclass(frozen=True, slots=True)
 class FaultyLink:
-    """A network link with an injected fault. Between two nodes, ``a`` is the lower node id. Between a node and the clients, ``b`` is always
-    the clients.
+    """A network link with an injected fault. For a link between two nodes, ``a`` is the lower node id. For a link between a node and its
+    clients, ``b`` represents the clients.
     """
 
     a: int
@@ -60,26 +60,26 @@ class FaultyLink:
 
     @property
     def link(self) -> Link:
-        """A link to this entity."""
+        """The :class:`Link` that identifies this pair of endpoints in the UI."""
         return Link.between(self.a, self.b)
 
     @property
     def is_cut(self) -> bool:
-        """Whether at least one direction drops all traffic, so that no request gets a response."""
+        """Whether all traffic is dropped in at least one direction, so that no request gets a response."""
         return any(state is not None and state.is_cut for state in (self.forth, self.back))
 
     @property
     def is_alike(self) -> bool:
-        """Whether both directions have the same fault."""
+        """Whether the network link has the same fault in both directions."""
         return self.forth is not None and self.back is not None and self.forth[2:] == self.back[2:]
 
     def is_unheard(self, party: int) -> bool:
-        """Whether the link drops traffic in only one direction: from ``party`` to the other endpoint."""
+        """Whether traffic from the endpoint ``party`` is dropped, while traffic to that endpoint still gets through."""
         sent, heard = (self.forth, self.back) if party == self.a else (self.back, self.forth)
         return sent is not None and sent.is_cut and not (heard is not None and heard.is_cut)
 
     def other(self, party: int) -> int:
-        """Return the endpoint of this link that is not ``party``."""
+        """Given one endpoint of this network link (``party``), return the other endpoint."""
         return self.b if party == self.a else self.a
 
     def touches(self, party: int) -> bool:
@@ -98,7 +98,7 @@ class FaultyLink:
         )
 
     def short(self, party: int) -> str:
-        """A short description of the fault as seen from one end of the link, such as ``cut``, ``→ cut`` or ``← 100 ms late``."""
+        """A short description of the fault as seen from one end of the network link, such as ``cut``, ``→ cut`` or ``← 100 ms late``."""
         if self.is_alike and self.forth is not None:
             return describe_direction(self.forth)
         out, back = (self.forth, self.back) if party == self.a else (self.back, self.forth)
@@ -124,26 +124,26 @@ def party_list(parties: Sequence[int], name_of: NameOf) -> str:
 
 
 def pair_of(party: int, other: int) -> tuple[int, int]:
-    """Return the two endpoints of a link, sorted by node id with the clients last."""
+    """Return the two endpoints of a network link, sorted by node id. The endpoint that represents clients sorts last."""
     if CLIENTS in (party, other):
         return max(party, other), CLIENTS
     return min(party, other), max(party, other)
 
 
 class Faults:
-    """All links with injected faults."""
+    """All network links with injected faults."""
 
     def __init__(self) -> None:
         self._by_pair: dict[tuple[int, int], FaultyLink] = {}
 
     @property
     def links(self) -> list[FaultyLink]:
-        """The faulty links, sorted by endpoint."""
+        """The network links that have injected faults, sorted by endpoint."""
         return [link for _, link in sorted(self._by_pair.items())]
 
     @property
     def cuts(self) -> list[FaultyLink]:
-        """The links that are cut in at least one direction."""
+        """The network links that are blocked in at least one direction."""
         return [link for link in self.links if link.is_cut]
 
     def __bool__(self) -> bool:

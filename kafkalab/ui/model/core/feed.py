@@ -13,7 +13,7 @@ EventHandlers = Mapping[type[ev.Event], Callable[[Any, ChangeSet], None]]
 
 
 def merge(tables: Iterable[EventHandlers]) -> EventHandlers:
-    """Merge handler tables. Each event type may appear in only one table."""
+    """Merge several dicts of event handlers. Each event type may appear in only one dict."""
     merged: dict[type[ev.Event], Callable[[Any, ChangeSet], None]] = {}
     for table in tables:
         assert merged.keys().isdisjoint(table), "an event belongs to one part of the model"

@@ -64,7 +64,7 @@ def _spread(wanted: Sequence[float], widths: Sequence[float], gap: float) -> lis
     packed = [0.0]
     for previous, other in pairwise(widths):
         packed.append(packed[-1] + (previous + other) / 2 + gap)
-    # Groups of touching items, as (total distance that the items were shifted from their ``packed`` positions, item count).
+    # Each entry is a group of items that touch: (sum of their distances from their ``packed`` positions, number of items).
     pools: list[tuple[float, int]] = []
     for centre, offset in zip(wanted, packed, strict=False):
         total, count = centre - offset, 1

@@ -1,7 +1,7 @@
 """Defines ``Link``, a reference to a cluster entity such as a broker or a topic.
 
-All views use links to identify the selected item, the hovered item, and the targets of timeline rows and buttons. As a result, a click in
-one view can select the same entity in every other view.
+All views use ``Link`` objects to identify the selected item, the hovered item, and the targets of timeline rows and buttons. As a result, a
+click in one view can select the same entity in every other view.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ SCHEMAS: Final = "Schemas"
 
 
 class LinkKind(StrEnum):
-    """The type of a link's target."""
+    """The type of item that a :class:`Link` refers to."""
 
     CLUSTER = "cluster"
     NODE = "node"
@@ -37,7 +37,7 @@ class LinkKind(StrEnum):
     FAILOVER = "failover"
     LINK = "link"
     PLACE = "place"
-    FINDING = "finding"  # used only for the buttons in a diagnosis, because a finding itself cannot be selected
+    FINDING = "finding"  # used only by the buttons in a diagnostic message, because a finding cannot be selected
 
 
 _NAMES: Final = {
@@ -75,17 +75,19 @@ class Link:
 
     @classmethod
     def cluster(cls) -> Link:
-        """Link to the cluster as a whole."""
+        """Return a :class:`Link` that refers to the whole cluster."""
         return cls(LinkKind.CLUSTER)
 
     @classmethod
     def place(cls, key: str) -> Link:
-        """Link to a list page, such as the topic list."""
+        """Create a link to a list page, such as the topic list."""
         return cls(LinkKind.PLACE, name=key)
 
     @classmethod
     def connector(cls, name: str) -> Link:
-        """Link to a Kafka Connect connector. The model does not track connectors, so the link points to a row in the connector list."""
+        """Return a :class:`Link` to a Kafka Connect connector. The model does not track connectors, so the link points to a row in the
+        connector list.
+        """
         return cls(LinkKind.PLACE, name=CONNECT, row=name)
 
     @classmethod
@@ -95,22 +97,22 @@ class Link:
 
     @classmethod
     def node(cls, node_id: int) -> Link:
-        """Link to a broker, a controller or a ZooKeeper server."""
+        """Create a :class:`Link` to a broker, a controller or a ZooKeeper server."""
         return cls(LinkKind.NODE, node_id=node_id)
 
     @classmethod
     def quorum(cls) -> Link:
-        """Link to the controller quorum as a whole."""
+        """Return a :class:`Link` that refers to the whole controller quorum."""
         return cls(LinkKind.QUORUM)
 
     @classmethod
     def ensemble(cls) -> Link:
-        """Link to the ZooKeeper ensemble as a whole."""
+        """Create a :class:`Link` that refers to the whole ZooKeeper ensemble."""
         return cls(LinkKind.ENSEMBLE)
 
     @classmethod
     def controller(cls) -> Link:
-        """Link to the controller role in ZooKeeper mode, regardless of which broker holds it."""
+        """Return a :class:`Link` that refers to the controller in ZooKeeper mode, regardless of which broker has that role."""
         return cls(LinkKind.ENSEMBLE, name="controller")
 
     @classmethod
@@ -120,47 +122,47 @@ class Link:
 
     @classmethod
     def of_partition(cls, topic: str, partition: int) -> Link:
-        """Link to a partition."""
+        """Return a :class:`Link` that points to a partition."""
         return cls(LinkKind.PARTITION, name=topic, partition=partition)
 
     @classmethod
     def replica(cls, topic: str, partition: int, node_id: int) -> Link:
-        """Link to a partition's replica on one broker."""
+        """Create a :class:`Link` to a partition's replica on one broker."""
         return cls(LinkKind.REPLICA, name=topic, partition=partition, node_id=node_id)
 
     @classmethod
     def group(cls, group_id: str) -> Link:
-        """Link to a consumer group."""
+        """Create a :class:`Link` to a consumer group."""
         return cls(LinkKind.GROUP, name=group_id)
 
     @classmethod
     def transaction(cls, transactional_id: str) -> Link:
-        """Link to a transactional id."""
+        """Create a link to the transaction with the given transactional id."""
         return cls(LinkKind.TRANSACTION, name=transactional_id)
 
     @classmethod
     def application(cls, name: str) -> Link:
-        """Link to an application."""
+        """Return a :class:`Link` that points to an application."""
         return cls(LinkKind.APPLICATION, name=name)
 
     @classmethod
     def client(cls, key: str) -> Link:
-        """Link to a client, identified by its key in ``ClusterModel.clients``."""
+        """Return a :class:`Link` that points to a client, given its key in ``ClusterModel.clients``."""
         return cls(LinkKind.CLIENT, name=key)
 
     @classmethod
     def connection(cls, node_id: int, connection_id: int) -> Link:
-        """Link to a TCP connection. ``node_id`` is the node that accepted the connection."""
+        """Return a navigation link to a TCP connection. ``node_id`` is the node that accepted the connection."""
         return cls(LinkKind.CONNECTION, node_id=node_id, connection_id=connection_id)
 
     @classmethod
     def failover(cls) -> Link:
-        """Link to the failover view."""
+        """Return a navigation link to the failover view."""
         return cls(LinkKind.FAILOVER)
 
     @classmethod
     def between(cls, node_id: int, other_id: int) -> Link:
-        """Return a UI link that points to the network path between two nodes. An id of -1 stands for all clients."""
+        """Create a :class:`Link` that identifies the network path between two nodes. An id of -1 means all clients."""
         return cls(LinkKind.LINK, node_id=node_id, other_id=other_id)
 
     @property

@@ -23,8 +23,8 @@ def refresh_lags(partition: Partition, *, leader_is_away: bool) -> None:
             eligible.log_end_offset = max(eligible.log_end_offset, partition.high_watermark)
     end = partition.log_end_offset
     for replica in partition.replicas.values():
-        # If KafkaLab runs the cluster, a replica that has not reported any offsets is new and empty. In an attached cluster, the offsets
-        # may simply be unknown. A segment count of -1 indicates that case.
+        # If KafkaLab runs the cluster, a replica that has not reported any offsets is new and empty. In an external cluster, the offsets
+        # may simply be unknown, in which case the segment count is -1.
         is_unknown = replica.log_end_offset < 0 and replica.segments < 0
         replica.lag = 0 if is_unknown else max(end - max(replica.log_end_offset, 0), 0)
 

@@ -20,7 +20,7 @@ class Outage:
     at_ms: float
     writers: frozenset[str] = frozenset()  # client ids that were producing when the outage started
     led_after_ms: float = -1.0  # time until every affected partition had a new leader; -1 if still waiting or if no partition was affected
-    written_after_ms: float = -1.0  # time until any new leader acknowledged a write; -1 if none has yet
+    written_after_ms: float = -1.0  # time until the first write was acknowledged by a new leader; -1 until then
     last_written_after_ms: float = -1.0  # time until the last affected producer could write again
     first_client: str = ""
     last_client: str = ""
@@ -65,8 +65,8 @@ class Outages:
         for outage in self.by_broker.values():
             if outage.led_after_ms < 0 or election.at_ms < outage.at_ms:
                 continue
-            # Count the write only if its client was probably waiting for the new leader. A client that was idle before the outage may have
-            # had nothing to write until now, so its first write does not show how long the outage lasted.
+            # Use this write to measure the outage only if its client was probably waiting for the new leader. A client that was idle before
+            # the outage may simply have had nothing to write until now.
             waited = event.client_id in outage.writers or (not outage.writers and event.at_ms - election.at_ms <= FIRST_WRITE_WINDOW_MS)
             changed |= waited and outage.write_acknowledged(event.at_ms - outage.at_ms, event.writer)
         return changed

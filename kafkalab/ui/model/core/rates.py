@@ -15,8 +15,8 @@ SPARSE_WINDOW_MS: Final = 30_000.0
 """The longest averaging window used for infrequent traffic. The rate always drops to 0 after this long without traffic."""
 SPARSE_ARRIVALS_MAX: Final = 12
 MISSED_ARRIVALS_MAX: Final = 3
-"""The idle timeout for infrequent traffic, as a multiple of the average time between arrivals. If the counter does not increase within the
-timeout, the traffic is considered to have stopped.
+"""The idle timeout for infrequent traffic, as a multiple of the average time between counter increases. If the counter does not increase
+within the timeout, the traffic is considered to have stopped.
 """
 
 
@@ -36,7 +36,7 @@ class RateMeter:
     __slots__ = ("_counter", "_deltas", "_pending", "_spans", "rate")
 
     def __init__(self) -> None:
-        self.rate = 0.0  # per second
+        self.rate = 0.0  # the counter's increase per second
         self._counter = -1
         self._pending = 0
         # Use tuples because they are immutable, so they do not need to be copied when the model is checkpointed.
@@ -75,7 +75,7 @@ class RateMeter:
         self._deltas = (*self._deltas, self._pending)[-WINDOW_SAMPLES:]
         self._spans = (*self._spans, span_ms)[-WINDOW_SAMPLES:]
         self._pending = 0
-        # No samples are taken while the meter is idle, so the averaging window is only partly filled when traffic resumes. Divide by the
+        # No samples are taken while there is no traffic, so the averaging window is only partly filled when traffic resumes. Divide by the
         # full window length anyway, to avoid overestimating the rate.
         shortest_ms = WINDOW_SAMPLES * SAMPLE_INTERVAL_MS if len(self._spans) < WINDOW_SAMPLES else 1.0
         self.rate = sum(self._deltas) * 1000.0 / max(sum(self._spans), shortest_ms)
@@ -100,7 +100,7 @@ class SteadyRateMeter:
     __slots__ = ("_arrivals", "_meter", "_pause_ms", "rate")
 
     def __init__(self) -> None:
-        self.rate = 0.0  # per second
+        self.rate = 0.0  # the counter's increase per second
         self._meter = RateMeter()
         self._pause_ms = SPARSE_WINDOW_MS  # the time since the counter last increased
         self._arrivals: tuple[tuple[float, int], ...] = ()  # for each counter increase: (time since the previous increase, amount)

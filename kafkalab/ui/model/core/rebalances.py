@@ -15,8 +15,8 @@ from kafkalab.ui.model.core.states import REBALANCING
 
 REBALANCES_KEPT_MAX: Final = 20
 STEPS_MAX: Final = 10_000
-"""The maximum number of steps stored for one rebalance. If the group is still not stable by then, the remaining steps are recorded as a new
-rebalance.
+"""The maximum number of steps stored for one rebalance. If the group is still not stable when the limit is reached, the remaining steps are
+recorded as a new rebalance.
 """
 
 
@@ -78,7 +78,7 @@ class RebalanceLog:
         return cause
 
     def step(self, event: RebalanceStepped) -> None:
-        """Add a step to the current rebalance, or start a new rebalance."""
+        """Add an event to the history of the current rebalance, or start recording a new rebalance."""
         if event.coordinator_epoch < self._coordinator_epoch:
             return
         steps = [step for step in map(_with_display_name, event.members) if step != self._members.get(step.member_id)]
@@ -100,8 +100,8 @@ class RebalanceLog:
             self._stored = set(self._members)
 
     def _forgotten(self) -> list[MemberStep]:
-        """Return a "gone" step for each member that was dropped when the group moved to a new coordinator. These are the members whose
-        first JoinGroup request was still pending on the previous coordinator. Their clients rejoin with new member ids.
+        """Return a "gone" step for each member that was dropped when the group moved to a new coordinator. A member is dropped if its first
+        JoinGroup request was still pending on the old coordinator. The client then rejoins with a new member id.
         """
         return [MemberStep(key, "gone") for key, member in self._members.items() if member.phase == "joining" and key not in self._stored]
 

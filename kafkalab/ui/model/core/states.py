@@ -48,7 +48,7 @@ class NodeState(StrEnum):
     KILLED = "killed"
     CRASHED = "crashed"
     PAUSED = "paused"
-    UNREACHED = "unreached"  # the node belongs to an attached cluster and is not responding, whatever the reason
+    UNREACHED = "unreached"  # the node is in an external cluster and is not responding, for any reason
 
 
 NODE_SIGNS: Final[Mapping[NodeState, Sign]] = MappingProxyType(

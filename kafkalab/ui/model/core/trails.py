@@ -1,6 +1,7 @@
-"""Defines ``Trail``, a compact history of a few numbers over time.
+"""Defines ``Trail``, a compact time series with a few values per sample.
 
-Model checkpoints share each trail's arrays instead of copying them. Copying would be expensive, because every partition has a ``Trail``.
+Model checkpoints share the arrays in a ``Trail`` instead of copying them. Copying would be expensive, because every partition has a
+``Trail``.
 """
 
 from __future__ import annotations

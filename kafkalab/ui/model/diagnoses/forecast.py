@@ -63,7 +63,7 @@ def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[Se
 
 def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[Group], name: str, old: str, new: str) -> str:
     """Describe the data that would be lost by changing a config from ``old`` to ``new``, or return an empty string if there is no loss.
-    ``rows`` is the forecast with the change applied.
+    ``rows`` predicts when each segment would be deleted.
     """
     if _enables_compaction(name, old, new) or not all(map(_are_segments_known, topic.partitions.values())):
         return risk_words(name, old, new)
@@ -86,8 +86,8 @@ def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[G
 
 
 def cleaning_loss_words(topic: Topic, number: int | None, groups: Iterable[Group], now_ms: float) -> str:
-    """Describe the data that would be lost by cleaning a partition now, or return an empty string if there is no loss. If ``number`` is
-    None, the whole topic is considered.
+    """Describe the data that would be lost if a partition's log were cleaned now. Return an empty string if nothing would be lost. If
+    ``number`` is None, consider all partitions in the topic.
     """
     partitions = [partition for partition in topic.partitions.values() if number in (None, partition.partition)]
     lost = [row for row in forecast(topic, {}, now_ms) if number in (None, row.partition.partition) and row.present.due_ms == 0]

@@ -21,9 +21,9 @@ from kafkalab.ui.model.diagnoses.trouble import Costs
 from kafkalab.ui.theme.formats import and_list, format_seconds
 
 TOGETHER_MS: Final = 100.0
-"""If several clients resume writing within this interval, the notice reports them together."""
+"""Clients that resume writing within this interval of each other are reported in a single message."""
 NAMED_MAX: Final = 3
-"""The maximum number of names in a notice. A notice is a single line, so a longer list is replaced by a count."""
+"""The maximum number of names to list in a status message. The message must fit on one line, so a longer list is replaced by a count."""
 _ONLY_SHOW: Final = frozenset({"why", "show", "proof", "lesson", "ledger.show", "ledger.dismiss", "offers/dismiss", "schemas.subject"})
 
 
@@ -39,8 +39,8 @@ class NoticeAction:
     action: str
     link: Link
     subject: object = None
-    """An optional argument that the button's handler receives instead of the link. For example, a *Why?* button passes the event or error
-    to explain (see ``model/why.py``).
+    """An optional argument to pass to the button's handler in place of ``link``. For example, a *Why?* button passes the event or error to
+    explain (see ``model/why.py``).
     """
 
     @property
@@ -60,7 +60,7 @@ class Notice:
 
     @classmethod
     def of_sentences(cls, sentences: Sequence[str], actions: tuple[NoticeAction, ...], tone: Tone = Tone.TEXT) -> Notice:
-        """Build a notice with the first sentence as its headline. Empty sentences are skipped."""
+        """Build a :class:`Notice` whose headline is the first sentence. Empty sentences are skipped."""
         present = [sentence for sentence in sentences if sentence]
         return cls(present[0] if present else "", " ".join(present[1:]), actions, tone)
 
@@ -80,9 +80,9 @@ def compose_notice(
     name_of: NameOf,
     ensemble: Ensemble | None = None,
 ) -> Notice | None:
-    """Compose the notice, or return None if the cluster is healthy.
+    """Build a notice that describes the cluster's problems, or return None if the cluster is healthy.
 
-    :param ensemble: set in ZooKeeper mode.
+    :param ensemble: the ZooKeeper ensemble, if the cluster runs in ZooKeeper mode.
     """
     if health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         return None
@@ -125,7 +125,7 @@ def compose_notice(
 
 
 def starvation_notice(health: Health, costs: Costs, *, has_quorum: bool = True) -> Notice:
-    """Build the notice for CPU starvation. It does not name any node, because fenced brokers and lost elections are only symptoms of the
+    """Build the warning for CPU starvation. It does not name any node, because fenced brokers and lost elections are only symptoms of the
     CPU shortage.
     """
     if health.level is HealthLevel.NO_QUORUM and has_quorum:
@@ -167,7 +167,7 @@ def _ensemble_text(nodes: Sequence[Node], out: Sequence[Node]) -> str:
 
 
 def _no_controller_text(nodes: Sequence[Node], out: Sequence[Node], health: Health, costs: Costs, ensemble: Ensemble) -> list[str]:
-    """Build the notice text for a ZooKeeper-mode cluster that has no ZooKeeper leader or no controller."""
+    """Build the warning text for a ZooKeeper-mode cluster that has no ZooKeeper leader or no controller."""
     seat = ensemble.znode(CONTROLLER_PATH)
     servers = [node for node in out if node.is_zookeeper]
     if ensemble.leader_id < 0:
@@ -309,7 +309,7 @@ def _worst_impact_text(health: Health, costs: Costs, *, include_under_replicated
 
 
 def _harmless_cut_words(cuts: Sequence[FaultyLink], quorum: Quorum, name_of: NameOf) -> str:
-    """Describe network links that are cut but do not affect any client."""
+    """Describe network partitions that do not affect any client."""
     if any(cut.touches(member.node_id) for cut in cuts for member in quorum.voters):
         return tr("{node} leads the quorum in epoch {epoch}. Every partition has a leader, and all replicas are in sync.").format(
             node=name_of(quorum.leader_id).capitalize(), epoch=quorum.epoch
@@ -446,8 +446,8 @@ def _actions(out: Sequence[Node], cuts: Sequence[FaultyLink], office: Link) -> t
 
 
 def _likely_source(cuts: Sequence[FaultyLink]) -> Link:
-    """Return the likely source of a network problem. If several cut links share a node, return that node. Otherwise, return the first cut
-    link.
+    """Return the likely source of a network problem. If several network links are down and they all involve the same node, return that
+    node. Otherwise, return the first link that is down.
     """
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     return Link.node(min(common)) if common and len(cuts) > 1 else cuts[0].link

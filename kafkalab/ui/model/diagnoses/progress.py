@@ -1,4 +1,6 @@
-"""Describes brokers' progress in opening or closing logs, and anything that blocks their startup."""
+"""Describes how far each broker has progressed in opening or closing its logs. Also reports anything that is blocking a broker's
+startup.
+"""
 
 from __future__ import annotations
 

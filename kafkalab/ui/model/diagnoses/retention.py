@@ -19,9 +19,9 @@ from kafkalab.ui.theme.formats import format_bytes, format_span
 
 @dataclass(frozen=True, slots=True)
 class Fate:
-    """The retention forecast for a segment."""
+    """A prediction of whether and when retention will delete a segment."""
 
-    words: str  # "in 6 d 23 h", "kept"
+    words: str  # the text to display, such as "in 6 d 23 h" or "kept"
     setting: str  # the name of the Kafka config that determines the outcome
     due_ms: float  # estimated time until deletion; 0 means at the next retention check, and infinity means never
     reason: Callable[[], str] = field(compare=False)

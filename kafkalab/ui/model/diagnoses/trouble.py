@@ -79,8 +79,8 @@ def could_lead(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]
 
 
 def unaware_leaders(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]) -> Counter[int]:
-    """Count the partitions whose elected leader has not taken over yet, which leaves them leaderless. The counts are keyed by the elected
-    broker.
+    """For each broker, count the partitions for which it was elected leader but has not taken over yet. These partitions are effectively
+    leaderless.
     """
     partitions = (topics[tp.topic].partitions[tp.partition] for tp in leaderless)
     return Counter(partition.leader for partition in partitions if partition.is_leader_unaware)

@@ -1,6 +1,6 @@
 """Builds one list entry for each connected or recently disconnected client. An entry aggregates all of the client's connections.
 
-The cluster map draws a whole consumer group as one card. In this list, each group member with a distinct client id has its own entry.
+The cluster map draws a whole consumer group as one box. This list instead has a separate entry for each member with a distinct client id.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ class ClientEntry:
 
     @property
     def link(self) -> Link | None:
-        """The link to the client's card on the cluster map."""
+        """A :class:`Link` that identifies this client on the cluster map."""
         return None if self.client is None else self.client.link
 
     @property
@@ -204,5 +204,5 @@ def _add_assignments(entries: dict[EntryKey, ClientEntry], cluster: ClusterModel
 
 
 def entries_of(cluster: ClusterModel, application: str) -> list[ClientEntry]:
-    """Build the entries for one application's clients."""
+    """Build a list entry for each client in an application."""
     return [entry for key, entry in client_entries(cluster).items() if key.application == application]

@@ -1,4 +1,4 @@
-"""Selects the findings that concern an application or a group."""
+"""Filters the detected problems (findings) by application or group."""
 
 from __future__ import annotations
 
@@ -60,11 +60,11 @@ _KINDS_OF_LESSON: Final = {
 LESSON_OF_FINDING: Final = {kind: lesson for lesson, kinds in _KINDS_OF_LESSON.items() for kind in kinds}
 """Maps each kind of finding to the lesson that explains it."""
 KINDS_WITHOUT_LESSON: Final = ("rejected-schema", "unknown-schema-id", "record-without-schema")
-"""The finding types that have no corresponding lesson. They concern schemas, which the course does not cover."""
+"""The types of :class:`Finding` that have no related lesson. They all concern schemas, which the lessons do not cover."""
 
 
 def link_of(finding: Finding) -> Link:
-    """Return the link that identifies a finding. The finding's buttons pass this link to their handlers."""
+    """Return the :class:`Link` that identifies a finding. The finding's buttons pass this object to their handlers."""
     return Link(LinkKind.FINDING, name=repr(finding.key))
 
 
@@ -79,10 +79,10 @@ def of_application(cluster: ClusterModel, name: str) -> list[Finding]:
 
 
 def of_group(cluster: ClusterModel, group_id: str) -> Finding | None:
-    """Return the most urgent finding for a group or its members.
+    """Return the most urgent problem detected for a group or its members.
 
-    Some findings identify only an application and a client id, not a group. They are attributed to this group only if the application does
-    not use the same client id outside the group.
+    For some problems, the application and client id are known but the group is not. Such a problem is attributed to this group only if the
+    application does not use that client id outside the group.
     """
     if not (findings := standing(cluster)):
         return None

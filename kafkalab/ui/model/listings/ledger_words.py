@@ -17,7 +17,7 @@ from kafkalab.ui.theme.formats import format_count
 
 
 class CountSign(NamedTuple):
-    """The display style for a nonzero ledger count."""
+    """How to display a nonzero record count in the ledger, such as the number of lost records."""
 
     name: str
     meaning: str
@@ -109,7 +109,7 @@ def count_words(count: Count) -> str:
 
 
 def count_tip(sign: CountSign, count: Count) -> str:
-    """Build the tooltip that explains a count. If the count is only a lower bound, the tooltip gives the reason."""
+    """Build the tooltip for one of the ledger's record counts. If the count is only a lower bound, the tooltip explains why."""
     lines = [tr(sign.meaning)]
     if count.limits:
         lines.append(tr("The actual number may be higher."))
@@ -118,7 +118,7 @@ def count_tip(sign: CountSign, count: Count) -> str:
 
 
 def trouble_words(kind: str, records: int) -> str:
-    """The headline for lost, duplicated, reordered or skipped records."""
+    """The summary line that reports lost, duplicated, reordered or skipped records."""
     match kind:
         case "lost":
             return trn(

@@ -62,8 +62,8 @@ class RequestListing:
         return merged(list(self._finished), self._filter.select(history.unfinished))
 
     def at(self, rows: list[Row], everything: list[Row], at_ms: float) -> list[Row]:
-        """Take a list returned by :meth:`advance`, and return it as it was at an earlier time. If a request was still pending at that time,
-        the filter ignores its response.
+        """Rewind a request list returned by :meth:`advance` to an earlier time. Requests that were still pending at that time are filtered
+        as if they had no response.
 
         :param everything: all captured requests at that time.
         """

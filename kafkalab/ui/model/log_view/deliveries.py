@@ -43,8 +43,8 @@ def counts_words(*counts: DeliveryCounts) -> str:
 
 
 def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]:
-    """Yield the offset ranges to draw for a share group. The ranges cover the in-flight records, plus any earlier records that were
-    recently rejected or ran out of delivery attempts.
+    """Yield the offset ranges to draw for a share group. They cover the in-flight records, plus earlier records that were recently rejected
+    or that recently reached the delivery limit.
     """
     # Older recordings have no ``given_up`` data, so fall back to ``setbacks``.
     for past in flight.given_up or flight.setbacks:

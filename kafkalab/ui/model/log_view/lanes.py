@@ -160,7 +160,7 @@ class LogLane:
         return max(kinds, key=RANK.__getitem__, default=None)
 
     def labelled_at(self, offset: int) -> RecordSpan | None:
-        """Return the labeled range of records that contains the given offset, if any."""
+        """Return the record range that contains ``offset`` and has a label, or None."""
         return next((span for span in self.spans if span.label and span.first <= offset < span.end), None)
 
     def holes_within(self, first: int, end: int) -> Sequence[tuple[int, int]]:

@@ -21,7 +21,7 @@ def main_replica(partition: Partition) -> Replica | None:
 
 def log_of(replica: Replica | None) -> range:
     """Return the offset range stored in a replica's segment files. The oldest segment may start before the log start offset."""
-    # Fall back to the high watermark, because an attached cluster may not report the log end offset.
+    # Fall back to the high watermark, because an external cluster may not report the log end offset.
     if replica is None or (end := max(replica.log_end_offset, replica.high_watermark)) < 0:
         return range(0)
     start = max(0, replica.log_start_offset)
@@ -68,8 +68,8 @@ def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replic
 
 def _omitted_text(replica: Replica) -> str:
     count = replica.segments - len(replica.segment_list)
-    # After a segment roll, the broker's new segment count arrives before its new segment list. The list then looks as if an old segment had
-    # been omitted, so check the offsets as well as the count.
+    # Check the offsets as well as the count. After a segment roll, the new segment count arrives before the new segment list, so the count
+    # alone would suggest that an old segment was omitted.
     if count <= 0 or not replica.segment_list or replica.segment_list[0].base_offset <= replica.log_start_offset:
         return ""
     return trn("{n} older segment (details not shown)", "{n} older segments (details not shown)", count)
@@ -116,8 +116,8 @@ def _truncation_spans(replica: Replica, first: int) -> Iterator[RecordSpan]:
 
 
 def _lost_spans(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> Iterator[RecordSpan]:
-    """Yield the offset ranges of lost records. A log reuses offsets after a truncation, so offsets alone do not show whether a replica
-    still has those records. The leader epochs are compared instead.
+    """Yield the offset ranges of lost records. Leader epochs are compared to find out whether a replica still has those records, because
+    offsets are reused after a truncation.
     """
     entries = cluster.ledger.lost(*partition.topic_partition)
     epochs = {epoch.number: epoch for epoch in epochs_of(replica)} if entries else {}

@@ -25,7 +25,7 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Column:
-    """Refers to a stored sequence of immutable values. Immutable values are stored as they are, without conversion."""
+    """A reference to a stored sequence of immutable values, which need no conversion."""
 
     index: int
 
@@ -48,9 +48,7 @@ class Dicts:
 
 @dataclass(frozen=True)
 class Collections:
-    """Describes how to rebuild a sequence in which each element is a list or a set. The items of all these collections are stored in one
-    flat sequence.
-    """
+    """Describes how to rebuild a sequence of lists or sets from a flat sequence of their items."""
 
     kind: type
     lengths: Column
@@ -123,7 +121,7 @@ class ColumnWriter:
         return Pickled(pickle.dumps(values))
 
     def copy_objects(self, kind: Any, values: Sequence[Any]) -> Objects:
-        """Take a deep copy of objects that have slots."""
+        """Deep-copy objects that use ``__slots__``."""
         return Objects(kind, {name: self.copy(map(attrgetter(name), values)) for name in kind.__slots__})
 
     def keep(self, values: Iterable[Any]) -> Column:

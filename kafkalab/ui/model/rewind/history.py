@@ -32,14 +32,14 @@ CHECKPOINTS_SHARE: Final = 0.25
 older times slower.
 """
 REPLAY_S: Final = 0.04
-"""A new checkpoint is due once this much CPU time has been spent updating the model since the last checkpoint. Seeking has to replay those
-updates, so this limit keeps it fast.
+"""Take a new checkpoint once model updates have used this much CPU time since the last one. Seeking has to replay those updates, so this
+limit keeps seeks fast.
 """
 CHECKPOINT_GAP_MIN_MS: Final = 1_000.0
 CHECKPOINT_GAP_MAX_MS: Final = 20_000.0
 BURST_S: Final = 0.06
-"""A checkpoint is taken early, before the minimum interval has elapsed, if model updates have used this much CPU time since the last
-checkpoint. This can happen during a large failover.
+"""Take a checkpoint early if model updates have used this much CPU time since the last checkpoint, even if the minimum interval has not
+elapsed. This can happen during a large failover.
 """
 CHECKPOINT_TIME_SHARE: Final = 0.03
 """The maximum fraction of time to spend taking checkpoints. With a very large model, keeping the app responsive matters more than fast
@@ -50,10 +50,10 @@ BACKGROUND_FACTOR: Final = 5
 PACK_S: Final = 0.003
 """The time budget per UI frame for compressing a checkpoint."""
 TICK_MS: Final = 0.01
-"""The interval at which delayed events are replayed if they arrived in the same batch."""
+"""The time between replayed events that arrived late in the same batch."""
 LATE_MS: Final = 5_000.0
-"""An event can arrive some time after its timestamp. When the user steps to the next or previous event, the search range is extended by
-this much so that such events are not missed.
+"""The allowance for events that arrive late. When the user steps to the next or previous event, the search range is extended by this much
+so that late events are not missed.
 """
 LATE_KEPT_MAX: Final = 50_000
 
@@ -147,13 +147,13 @@ class ModelHistory:
         self._noted.append(event)
 
     def edit(self, edit: Edit) -> None:
-        """Apply a non-telemetry change to the live model, and record the change so that it is included in replays."""
+        """Apply a change that did not come from telemetry to the live model. The change is also recorded, so that replays include it."""
         edit(self.live)
         if self.checkpoints:
             self.edits.append((self.end_ms, edit))
 
     def take_checkpoint(self) -> None:
-        """Take a snapshot of the live model. Call this immediately after applying a telemetry batch."""
+        """Take a snapshot of the live cluster model. Call this immediately after applying a batch of telemetry."""
         from kafkalab.ui.model.rewind.checkpoints import Checkpoint
 
         started_s = thread_time()
@@ -193,8 +193,8 @@ class ModelHistory:
             size_bytes -= checkpoints.pop(min(range(1, len(checkpoints) - 1), key=self._usefulness_of)).size_bytes
 
     def _usefulness_of(self, place: int) -> float:
-        """Score how useful a checkpoint is. The score is the time gap that removing the checkpoint would leave, relative to the
-        checkpoint's age. Old, closely spaced checkpoints therefore score lowest.
+        """Score how useful a checkpoint is: the time gap that removing it would leave, relative to its age. Old, closely spaced checkpoints
+        score lowest.
         """
         before, checkpoint, after = self.checkpoints[place - 1 : place + 2]
         return (after.at_ms - before.at_ms) / (self.end_ms - checkpoint.at_ms + CHECKPOINT_GAP_MAX_MS)

@@ -28,16 +28,16 @@ from kafkalab.ui.model.rewind.columns import ColumnWriter, Plan, is_immutable
 from kafkalab.ui.model.timeline.rows import LATE_MAX_MS, TimelineRows
 
 NAMES_MAX: Final = 50
-"""If a list has more names than this, it is pickled later rather than while the checkpoint is being taken. An example is the list of
-partition names in a timeline row.
+"""A list with more than this many names is not pickled until after the checkpoint has been taken. An example is the list of partition names
+in a timeline row.
 """
 _PER_PARTITION: Final = (TopicPartition, SegmentsKey, ZnodeKey)
 """A dict or set whose keys have one of these types is assumed to be large. Pickling it is deferred until after the checkpoint has been
 taken.
 """
 _PLAIN: Final = frozenset({int, float, str, bytes, bool, NoneType, tuple})
-"""Types that are always pickled immediately. This includes plain tuples, because pickle uses them to pass object state and they can
-therefore contain arbitrary objects.
+"""Types whose pickling is never deferred. Plain tuples are included because pickle uses them to pass object state, so they can contain
+arbitrary objects.
 """
 
 
@@ -93,7 +93,7 @@ class SharingPickler(pickle.Pickler):
 
 
 class ModelPickler(SharingPickler):
-    """A :class:`SharingPickler` that also sets large objects aside to be pickled later. It writes an object's id in place of the object."""
+    """A :class:`SharingPickler` that defers the pickling of large objects. It writes each large object's id in place of the object."""
 
     def __init__(self, file: io.BytesIO, shared: list[object], model: ClusterModel) -> None:
         super().__init__(file, shared)

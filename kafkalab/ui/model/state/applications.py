@@ -38,8 +38,8 @@ class Applications:
         return member.application if member.instance else self._names_by_member_id.get(member.member_id, member.application)
 
     def apply_levels(self, levels: LevelChanges, now_ms: float, change: ChangeSet) -> None:
-        """Apply updated application summaries. Also apply the final state of closed connections, because a short-lived connection may never
-        have appeared in a sample.
+        """Apply updated application summaries. Also apply the final state of closed connections, because a short-lived connection can open
+        and close between two telemetry samples.
         """
         for _, closed in levels.of(ClosedConnectionKey):
             if closed is not None and _is_identified(closed.last):
@@ -67,7 +67,7 @@ class Applications:
         *,
         is_attached: bool,
     ) -> None:
-        """Update all applications. Connection data is not available for an attached cluster, so each group member is treated as an
+        """Update all applications. Connection data is not available for an external cluster, so each of its group members is treated as an
         application instance.
         """
         if not (self._reported or change.touches(Part.RATES, Part.CLIENTS, Part.GROUPS, Part.TOPICS)):
@@ -204,7 +204,7 @@ def _set_instances(application: Application, connected: set[str], now_ms: float)
 
 
 def _change_key(application: Application) -> tuple[object, ...]:
-    """Return the application fields that are compared to detect a ``Part.APPLICATIONS`` change."""
+    """Return the fields of an application that trigger a ``Part.APPLICATIONS`` update when they change."""
     return (
         application.library,
         application.instances,

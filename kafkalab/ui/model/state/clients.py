@@ -1,8 +1,8 @@
-"""Groups connections into the clients shown on the cluster map. Each producer, consumer or group appears as a card, with a line to each
+"""Groups connections into the clients shown on the cluster map. Each producer, consumer or group is drawn as a box, with a line to each
 node that it is connected to.
 
-:mod:`~kafkalab.ui.model.state.programs` decides which connections with the same client id belong to the same client. This module maintains
-the cards and their lines, rates and labels. A card keeps the same key as long as any of its connections is open.
+If several connections share a client id, :mod:`~kafkalab.ui.model.state.programs` decides which of them belong together. This module
+maintains each client's lines, rates and labels. A client keeps the same key as long as any of its connections is open.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ from kafkalab.ui.model.state.programs import NO_GROUP, Member, Program, tell_apa
 from kafkalab.ui.theme.formats import format_count, join_names
 
 LOST_GRACE_MS: Final = 1_500.0
-"""How long the cluster map keeps showing a client as connected to a node after the last connection between them closes. The delay gives the
-client time to reconnect. It also covers the case of a killed node, whose sockets close before the kill is reported.
+"""After a client's last connection to a node closes, the cluster map still shows them as connected for this long. The delay gives the
+client time to reconnect. It is also needed when a node is killed, because its sockets close before the kill is reported.
 """
 CONTROLLER_LISTENER: Final = "CONTROLLER"
 _NODE_CLIENT_ID: Final = re.compile(r"(?:raft-client|broker|controller)-(\d+)\b")
@@ -40,8 +40,8 @@ _BROKER_CLIENT_ID: Final = re.compile(
     r"(?:broker|controller)-\d+-(?:fetcher-\d+|transactions|verification|share-state|dead-letters|alter-partition|forwarding|shutdown|pusher)"
 )
 WRITER_WINDOW_MS: Final = 2_000.0
-"""When a broker goes down, clients that wrote within this many milliseconds count as active producers. The window is needed because a
-killed broker's sockets close before the kill is reported.
+"""When a broker goes down, a client is considered an active producer if it wrote within this many milliseconds. The margin is needed
+because a killed broker's sockets close before the kill is reported.
 """
 BROKEN_KEPT_MS: Final = 60_000.0
 """How long the cluster map keeps showing a client's broken connection if the client has no other connections."""
@@ -66,7 +66,7 @@ def peer_of(level: ConnectionLevel) -> int:
 
 
 def is_user_connection(level: ConnectionLevel) -> bool:
-    """Whether the connection was opened by a user's client, as opposed to a node, the cluster host or the app."""
+    """Whether the connection was opened by one of the user's clients, rather than by a node or by KafkaLab itself."""
     return peer_of(level) < 0 and not level.client_id.startswith(OWN_CLIENT_PREFIXES) and not _BROKER_CLIENT_ID.fullmatch(level.client_id)
 
 
@@ -80,7 +80,7 @@ class Clients:
         self.peer_links: dict[tuple[int, int], PeerLink] = {}
         self._of_id: dict[str, dict[ConnectionKey, Connection]] = {}  # client connections, keyed by client id
         self._unsettled: set[str] = set()  # client ids with pending changes
-        self._undecided: set[str] = set()  # client ids that still have connections whose owner has not been identified
+        self._undecided: set[str] = set()  # client ids with connections that have not been matched to a client yet
         self._wrote_at_ms: dict[str, float] = {}  # last produce time of recent producers, keyed by client id
 
     # --- connections ---------------------------------------------------------------------------
@@ -98,7 +98,7 @@ class Clients:
                 change.parts.add(Part.CONNECTIONS)
 
     def update(self, key: ConnectionKey, level: ConnectionLevel, now_ms: float, change: ChangeSet) -> None:
-        """Apply a node's report for a connection. ``settle`` later assigns the connection to a client."""
+        """Update a connection from a node's telemetry. The connection is assigned to a client later, in ``settle``."""
         connection = self.connections.get(key)
         if connection is None:
             connection = self.connections[key] = Connection(key, level, opened_at_ms=now_ms)
@@ -177,7 +177,7 @@ class Clients:
         self._unsettled.update(client_ids)
 
     def settle(self, groups: Mapping[str, Group], now_ms: float, change: ChangeSet) -> None:
-        """Assign every connection to a client, based on what is currently known about the connections and the group members."""
+        """Work out which client each connection belongs to, using the latest information about connections and group members."""
         if self._unsettled:
             self._assign_pending(groups, now_ms, change)
         if change.touches(Part.GROUPS, Part.CLIENTS):
@@ -203,8 +203,8 @@ class Clients:
                 self._assign_connections(client_id, list(connections.values()), members.get(client_id, ()), now_ms, change)
 
     def _assign_connect_connections(self, client_id: str, connections: list[Connection], of_workers: list[str], change: ChangeSet) -> bool:
-        """Assign Kafka Connect connections to cards on the cluster map. A worker's internal clients appear on the worker group's card. A
-        source connector gets one card for all its tasks. Returns False for any other kind of client.
+        """Decide which client on the cluster map represents these Kafka Connect connections. A worker's internal clients are shown as part
+        of the worker group. All tasks of a source connector are shown as one client. Returns False for any other connections.
         """
         if group_id := workers_group(client_id, of_workers):
             key, title, program = f"g:{group_id}", group_id, Program("group", connections)
@@ -240,7 +240,7 @@ class Clients:
             for connection in program.connections:
                 self._move(connection, key, change)
         for connection in silent:
-            # Keep the connection with its current client if that client still exists. Otherwise, leave the connection unassigned.
+            # Leave the connection assigned to its current client if that client still exists. Otherwise, unassign the connection.
             self._move(connection, connection.client_key if connection.client_key in cards else "", change)
         for program, key, title in zip(programs, cards, _titles(client_id, programs), strict=True):
             self._describe(self.clients[key], program, title, change)
@@ -273,8 +273,8 @@ class Clients:
         keys = [f"g:{program.group_ids[0]}" if program.kind == "group" else "" for program in programs]
         for place, program in enumerate(programs):
             if not keys[place]:
-                # Reuse a connection's key only if it matches this client id. If the client id has only just become known, the connection
-                # still has the placeholder key for unnamed clients.
+                # Reuse a connection's ``client_key`` only if it matches this client id. A connection whose client id has only just become
+                # known still has a placeholder key.
                 had = (connection.client_key for connection in program.connections if connection.client_key[:1] == "c")
                 keys[place] = next((key for key in had if key not in keys and key.partition(":")[2] == client_id), "")
         free = (key for key in (f"c:{client_id}", *(f"c{number}:{client_id}" for number in range(2, len(keys) + 2))) if key not in keys)
@@ -364,7 +364,7 @@ class Clients:
         change.clients.add(client.key)
 
     def _describe_group(self, group: Group, change: ChangeSet) -> None:
-        """Update the number of members on a group's card."""
+        """Update the member count in a group's display name."""
         client = self.clients.get(f"g:{group.group_id}")
         if client is None:
             return
@@ -380,7 +380,7 @@ class Clients:
             change.touch_client(client.key)
 
     def show_lags(self, groups: Iterable[Group], change: ChangeSet) -> None:
-        """Update the subtitles of group cards."""
+        """Update the subtitle that shows each group's lag."""
         for group in groups:
             client = self.clients.get(f"g:{group.group_id}")
             if client is not None and client.subtitle != (words := _group_subtitle(client, group)):
@@ -415,7 +415,9 @@ class Clients:
             change.touch_client(key)
 
     def sample(self, span_ms: float, now_ms: float, change: ChangeSet) -> None:
-        """Sample all client rates, and remove closed connections from the cluster map once their display time has expired."""
+        """Sample the traffic rates of all clients. Also remove closed connections from the cluster map after they have been shown for long
+        enough.
+        """
         for peer in self.peer_links.values():
             peer.rate = 0.0
         for client in self.clients.values():
@@ -555,12 +557,14 @@ def acks_words(acks: int | None) -> str:
 
 
 def software_words(software: str) -> str:
-    """Strip the underlying library: ``confluent-kafka-python 2.16.1-rdkafka-2.16.0`` → ``confluent-kafka-python 2.16.1``."""
+    """Remove the librdkafka version from a client's software name: ``confluent-kafka-python 2.16.1-rdkafka-2.16.0`` →
+    ``confluent-kafka-python 2.16.1``.
+    """
     return software.partition("-rdkafka-")[0]
 
 
 def _subtitle(client: Client, program: Program) -> str:
-    """Return the subtitle for a client's card. The subtitle names the client library and describes how the client produces or consumes."""
+    """Return the subtitle shown below a client's name. It names the client library and describes how the client produces or consumes."""
     parts = [software_words(client.software) or tr("unknown software")]
     if program.kind == "producer":
         parts += [acks_words(client.acks), tr("producer id {id}").format(id=client.producer_id) if client.producer_id >= 0 else ""]

@@ -10,7 +10,7 @@ from typing import Final
 from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel
 
 KEPT_MS: Final = {False: 60_000.0, True: 900_000.0}
-"""How long to keep a closed connection, keyed by whether the client received an error on that connection."""
+"""How long to keep the details of a closed connection. The duration depends on whether the client received an error on that connection."""
 KEPT_MAX: Final = 500
 """The maximum number of closed connections to keep. The limit applies separately to connections with and without errors."""
 

@@ -49,7 +49,7 @@ class Commits:
             self._uncommitted[tp] = partition
 
     def stalled(self, nodes: Mapping[int, Node], now_ms: float) -> dict[TopicPartition, Partition]:
-        """Return the partitions that have uncommitted records and have made no commit progress for ``STALLED_AFTER_MS``."""
+        """Return the partitions that have uncommitted records and whose high watermark has not advanced for ``STALLED_AFTER_MS``."""
         for tp, partition in list(self._slow.items()):
             if now_ms - partition.slow_commit_at_ms > SLOW_SHOWN_MS:
                 del self._slow[tp]

@@ -37,8 +37,8 @@ def is_worker_group(group: Group) -> bool:
 
 
 def workers_group(client_id: str, group_ids: Iterable[str]) -> str:
-    """Extract a Connect worker's group id from a client id. This works for the client ids that workers have used to access their internal
-    topics since Kafka 3.4. For any other client id, return an empty string.
+    """Extract a Connect worker's group id from a client id. Since Kafka 3.4, workers include it in the ids of the clients that access their
+    internal topics. For any other client id, return an empty string.
     """
     owners = (group_id for group_id in group_ids if client_id.startswith(f"{group_id}-"))
     return max(owners, key=len, default="") if client_id.endswith(_OF_WORKER) else ""
@@ -51,5 +51,5 @@ def connector_of(client_id: str, prefix: str) -> str:
 
 
 def connector_title(name: str, *, is_sink: bool) -> str:
-    """Return the title of a connector's card."""
+    """Return a connector's display name, which says whether it is a source or a sink."""
     return (tr("{name} (sink)") if is_sink else tr("{name} (source)")).format(name=name)

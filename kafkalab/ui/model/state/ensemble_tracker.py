@@ -47,8 +47,8 @@ class EnsembleTracker:
         is_taken_over = seat is not None and not seat.owner and any(node.is_controller for node in nodes)
         if any(node.is_zookeeper for node in nodes):
             return not is_taken_over
-        # The ZooKeeper servers of an attached cluster are not visible, so infer the mode from the kind of controller that the cluster
-        # reports.
+        # The ZooKeeper servers of an external cluster are not visible. Use the reported controller type to tell whether the cluster runs on
+        # ZooKeeper or KRaft.
         return bool(self._ensemble.beliefs) and not any(node.is_controller for node in nodes)
 
     def _state_changed(self, event: zk.EnsembleStateChanged, change: ChangeSet) -> None:

@@ -28,7 +28,7 @@ from kafkalab.ui.model.core.trails import Trail
 from kafkalab.ui.theme.formats import format_count
 
 WATERMARKS_KEPT: Final = 2_400
-"""The number of high watermark samples kept for each partition that a group reads. They cover at least ten minutes."""
+"""The number of high watermark samples to keep for each consumed partition. This is enough for at least ten minutes."""
 
 
 class _Watermarks:
@@ -58,7 +58,7 @@ class _Watermarks:
         if at == 0:
             return times_ms[0]
         # The high watermark passed the offset at some point between two samples, so interpolate. Assume that the records arrived at a
-        # constant rate during the last sampling interval before the second sample.
+        # constant rate, starting at most one sampling interval before the later sample.
         span_ms = min(times_ms[at] - times_ms[at - 1], SAMPLE_INTERVAL_MS)
         share = (offset - offsets[at - 1]) / (offsets[at] - offsets[at - 1])
         return times_ms[at] - span_ms * (1.0 - share)
@@ -72,12 +72,13 @@ class Groups:
         self._watermarks: dict[TopicPartition, _Watermarks] = {}
         self.rebalance_logs: defaultdict[str, RebalanceLog] = defaultdict(RebalanceLog)
         self.record_times: dict[tuple[str, TopicPartition], tuple[int, int]] = {}
-        """Maps (group id, partition) to (committed offset, timestamp of the record at that offset). The timestamp is used to compute the
-        time lag when the committed offset predates the oldest high watermark sample. See :meth:`is_before_samples`.
+        """Maps (group id, partition) to (committed offset, timestamp of the record at that offset). Time lag is normally computed from high
+        watermark samples. This timestamp is used instead if the committed offset is older than all of the samples. See
+        :meth:`is_before_samples`.
         """
         self.is_fetching_times = False
-        """Whether the UI polls record timestamps to compute the time lag. If it does and a group commits a new offset, the previous
-        offset's timestamp is used until the next poll completes.
+        """Whether the UI polls record timestamps to compute lag in units of time. After a group commits a new offset, the UI keeps using
+        the old offset's timestamp until the next poll.
         """
         self._flights: dict[tuple[str, str, int], dict[int, InFlightLevel]] = {}
         """The in-flight records that brokers have reported, keyed by (share group, topic, partition) and then by broker id."""
@@ -301,7 +302,7 @@ def has_offsets(group: Group) -> bool:
 
 
 def group_words(group: Group) -> str:
-    """The second line of a group's card."""
+    """The status line shown below a group's name."""
     first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.sign.word
     if group.is_share_type and group.standing == "Stable":
         first = tr("share group")

@@ -27,7 +27,7 @@ from kafkalab.ui.model.core.changes import ChangeSet, Part
 
 
 class Scope(NamedTuple):
-    """A filter that selects which records a page reports on. An empty field matches everything."""
+    """Selects which records are included in the ledger counts that a page shows. An empty field matches everything."""
 
     topic: str = ""
     client_ids: frozenset[str] | None = None
@@ -40,15 +40,15 @@ class Scope(NamedTuple):
 
     @classmethod
     def of_application(cls, application: Application) -> Scope:
-        """Build a scope that covers the records produced by an application or consumed by its groups."""
+        """Build a :class:`Scope` that selects the records produced by an application or consumed by its groups."""
         return cls(application=application.name, application_groups=application.groups)
 
     def has_group(self, group_id: str) -> bool:
-        """Whether the scope includes the records that this group read."""
+        """Whether this filter matches the records that the given group read."""
         return self._has_all_clients or group_id == self.group or group_id in self.application_groups
 
     def has_producer(self, application: str, client_id: str) -> bool:
-        """Whether the scope includes the records that this producer wrote."""
+        """Whether this ledger filter includes the records that the given producer wrote."""
         if self.application:
             return application == self.application
         return self._has_all_clients or client_id in (self.client_ids or ())
@@ -73,11 +73,13 @@ class LedgerBook:
         # For each kind of problem, the topics that are affected by it.
         self._troubled: dict[str, dict[str, LedgerLevel]] = {kind: {} for kind in (*PRODUCER_KINDS, *GROUP_KINDS)}
         self._entries: dict[TopicPartition, dict[str, list[LedgerEntry]]] = {}  # keyed by partition, then by entry kind
-        # Cached query results; the diagnoses run the same queries on every refresh.
+        # Query results are cached, because the diagnostic checks run the same queries on every refresh.
         self._found: dict[tuple[Scope, str], list[LedgerEntry]] = {}
 
     def fetched(self, group: str, topic: str, partition: int) -> range | None:
-        """Return the contiguous range of offsets that a group has fetched, ending with its most recent fetch. Returns None if unknown."""
+        """Return the contiguous offset range that a group has fetched, up to and including its most recent fetch. Returns None if
+        unknown.
+        """
         for fetches in self._counts[topic].fetches if topic in self._counts else ():
             if fetches.group == group:
                 return next((range(start, end) for index, start, end in fetches.ranges if index == partition), None)
@@ -94,7 +96,7 @@ class LedgerBook:
         return self._entries.get(TopicPartition(topic, partition), {}).get("duplicated", ())
 
     def entries(self, scope: Scope, kind: str = "") -> Sequence[LedgerEntry]:
-        """Return the retained entries in a scope, newest first, optionally filtered by kind."""
+        """Return the retained ledger entries that match ``scope``, newest first, optionally filtered by kind."""
         if (scope, kind) in self._found:
             return self._found[scope, kind]
         found = (
@@ -109,14 +111,14 @@ class LedgerBook:
         return self._found.setdefault((scope, kind), sorted(found, key=lambda entry: -entry.step.at_ms))
 
     def count(self, scope: Scope, kind: str) -> Count:
-        """Return the total for a scope. ``kind`` is the name of a count field, such as ``acknowledged``."""
+        """Return a ledger total for the given :class:`Scope`. ``kind`` names the counter to sum, such as ``acknowledged``."""
         rows = [counts for _, counts in self._rows(self._counts, scope, kind)]
         limits = {limit for counts in rows for limit in counts.limits if is_lower_bound(kind, (limit,))}
         return Count(sum(getattr(counts, kind) for counts in rows), tuple(sorted(limits)))
 
     def troubles(self, scope: Scope, kind: str) -> dict[tuple[str, str], int]:
-        """Break down a ledger count, such as lost records, by (topic, application or group id). Zero counts are omitted. The call is cheap
-        if the ledger has found no problems of this kind.
+        """Break down a record count, such as the number of lost records, by topic and by application or group id. Zero counts are omitted.
+        The call is cheap if no problems of this kind have been found.
         """
         totals: Counter[tuple[str, str]] = Counter()
         for topic, counts in self._rows(self._troubled.get(kind, {}), scope, kind):
@@ -125,7 +127,7 @@ class LedgerBook:
         return totals
 
     def knows(self, scope: Scope, kind: str) -> bool:
-        """Whether the ledger tracks the count named by ``kind`` for any producer or group in the scope."""
+        """Whether any producer or group in ``scope`` has a record count of the given kind in the ledger."""
         return any(self._rows(self._counts, scope, kind))
 
     @staticmethod

@@ -32,7 +32,9 @@ EPOCH_UNKNOWN: Final = -2
 _SHUTTING_DOWN: Final = translatable("controlled shutdown")
 
 StateChanged = Callable[[Node, NodeState, float, ChangeSet], None]
-"""A state change callback. It receives the updated node, the previous state, the time of the change and the change set."""
+"""A callback for node state changes. It receives the updated node, its previous state, the time of the change and the
+:class:`ChangeSet`.
+"""
 
 
 class Nodes:
@@ -46,7 +48,7 @@ class Nodes:
         self._state_changed = state_changed
         self._away: dict[int, NodeState] = {}  # the states of nodes that are down or paused
         self._earlier_epochs: dict[int, int] = {}  # previous epochs of stopped or restarted brokers, kept until those brokers re-register
-        self._polled_states: dict[int, NodeState] = {}  # the nodes of an attached cluster, as a client sees them
+        self._polled_states: dict[int, NodeState] = {}  # the state of each node in an external cluster, as seen by a Kafka client
         self._removed: set[int] = set()  # removed nodes, which delayed telemetry may still mention
         self.event_handlers: Final[EventHandlers] = {
             NodeSighted: self._node_observed,
@@ -158,8 +160,8 @@ class Nodes:
         self._mark_running(event.node_id, event.at_ms, change)
 
     def _mark_running(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """Mark a node as running. Progress reports from log loading are an early sign that the process is up, because the node sends them
-        long before it binds its ports.
+        """Mark a node as running. A node reports its log loading progress long before it binds its ports, so those reports are an early
+        sign that the process is up.
         """
         if self._away.pop(node_id, None) is not None:
             node = self.get_or_add(node_id, at_ms, change)
@@ -221,8 +223,8 @@ class Nodes:
         node.is_broker = True
         self._set_broker_epoch(node, event.broker_epoch)
         if not self.is_down(event.broker_id):
-            # A state update may have delivered the new broker epoch before this event arrived. If so, the new epoch was wrongly stored as
-            # the pre-restart epoch. Remove that entry.
+            # The new broker epoch may have arrived in a state update before this event. If so, it was mistaken for the epoch from before
+            # the restart, so remove it from the stored epochs.
             self._earlier_epochs.pop(event.broker_id, None)
         node.fenced = True
         self.refresh(node, event.at_ms, change)
@@ -252,7 +254,7 @@ class Nodes:
     # --- levels ----------------------------------------------------------------------------------
 
     def apply_levels(self, levels: LevelChanges, now_ms: float, change: ChangeSet) -> None:
-        """Apply updates to registrations, log loading progress, clocks and counters."""
+        """Apply updates to the nodes' registrations, clocks and counters, and to their progress in loading logs."""
         for key, broker in levels.of(lv.BrokerKey):
             if broker is not None:
                 self._update_registration(key.broker_id, broker, now_ms, change)
@@ -277,8 +279,8 @@ class Nodes:
             # changed, so that its registration is checked again.
             change.touch_node(broker_id)
         if self._earlier_epochs.get(broker_id) == EPOCH_UNKNOWN:
-            # The controllers loaded this registration from the metadata log, so it is left over from an earlier run of the broker. The old
-            # session may not have expired yet.
+            # The controllers loaded this registration from the metadata log, so it predates the broker's restart. The old session may not
+            # have expired yet.
             self._earlier_epochs[broker_id] = level.broker_epoch
         self._set_broker_epoch(node, level.broker_epoch)
         node.fenced = level.fenced
@@ -308,7 +310,7 @@ class Nodes:
         node.reported_at_ms = now_ms
 
     def sample(self, span_ms: float) -> None:
-        """Sample all node rates."""
+        """Take a sample of each node's rate metrics."""
         for node in self.by_id.values():
             for meter in node.meters:
                 meter.sample(span_ms)

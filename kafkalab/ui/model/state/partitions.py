@@ -67,8 +67,8 @@ class Partitions:
         self.unassigned: dict[lv.ReplicaKey, Replica] = {}
         """Replicas that the controller has removed, but that their brokers still report.
 
-        These replicas are kept in case the topic was deleted and recreated. Broker updates can arrive before controller updates, so the
-        replicas may already hold the new topic's state.
+        Their state is kept in case the topic was deleted and recreated. A broker's telemetry can arrive before the controller's, so that
+        state may already belong to the new topic.
         """
         self._nodes = nodes
         self._faults = faults
@@ -252,8 +252,8 @@ class Partitions:
             partition.leader, partition.leader_epoch = leader, epoch
             partition.leader_lost_at_ms = -1.0
             if self._nodes.is_offline(leader):
-                # The controller has elected a node that is unavailable or has not re-registered. It does not know yet that the node is
-                # offline.
+                # The controller has elected a node that is unavailable or has not re-registered. The controller does not know yet that the
+                # node is offline.
                 partition.leader_lost_at_ms = self._nodes.by_id[leader].since_ms
                 self._failover.lead(tp, -1, epoch, at_ms)
             else:
@@ -282,8 +282,8 @@ class Partitions:
                 self.refresh_roles(partition, at_ms, change)
 
     def regain_leadership(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """When a paused node resumes, mark it as the leader of its partitions again, except for partitions that elected a new leader during
-        the pause.
+        """When a paused node resumes, mark it as the leader of its partitions again. Skip any partition for which a new leader was elected
+        during the pause.
         """
         for partition in self.hosted_by(node_id):
             if partition.leader == node_id and partition.leader_lost_at_ms >= 0:
@@ -320,8 +320,8 @@ class Partitions:
 
     def _check_leader(self, partition: Partition) -> None:
         replica = partition.leader_replica
-        # In an external cluster, treat the elected leader as confirmed immediately. KafkaLab only polls such a cluster, so it cannot tell
-        # whether the broker knows that it is the leader.
+        # For an external cluster, assume that the elected broker takes over immediately. KafkaLab only polls such a cluster, so it cannot
+        # tell when the broker learns that it is the leader.
         if replica is None or replica.believes_it_leads or partition.leader_lost_at_ms >= 0 or self._nodes.are_polled:
             self._confirm_leader(partition)
         elif not partition.is_leader_unaware:
@@ -378,8 +378,8 @@ class Partitions:
         change.touch_partition(tp)
 
     def refresh_wait(self, partition: Partition, at_ms: float) -> None:
-        """Record when acks=all writes become blocked or unblocked. Even if a follower is unresponsive, writes are considered blocked only
-        while the partition has uncommitted records.
+        """Record when acks=all writes become blocked or unblocked. An unresponsive follower blocks writes only while the partition has
+        uncommitted records.
         """
         if partition.waits and partition.uncommitted_since_ms >= 0:
             self._failover.hold(partition.topic_partition, partition.silent, at_ms if partition.silent else partition.uncommitted_since_ms)
@@ -387,7 +387,7 @@ class Partitions:
             self._failover.release(partition.topic_partition, at_ms)
 
     def refresh_hosted(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
-        """Refresh the roles of a node's replicas after its state changed."""
+        """After a node changes state, refresh the roles of the replicas that it hosts."""
         for partition in self.hosted_by(node_id):
             self.refresh_roles(partition, at_ms, change)
 

@@ -32,13 +32,13 @@ from kafkalab.ui.model.core.entities import Connection
 READ_IDLE_MS: Final = 2_000.0
 """A connection is considered to have stopped reading if it does not fetch again within this time."""
 SETTLED_AFTER_MS: Final = 2.5 * READ_IDLE_MS
-"""How long to wait before concluding that a fetching connection belongs to a standalone consumer. The connection could instead belong to a
-group member that is taking over partitions, and the previous owner needs time to stop fetching. Even after this wait, the connection is not
-considered standalone if a group is assigned the same partitions and has no known connection reading them.
+"""How long to wait before assuming that a connection that sends fetches belongs to a consumer without a group. It could instead belong to a
+group member that is taking over partitions, whose previous owner needs time to stop fetching. The assumption is never made while a group is
+assigned those partitions but has no known connection that reads them.
 """
 CONCURRENT_USE_MS: Final = 500.0
-"""The minimum time for which two connections must overlap to count as concurrent. It is measured from the opening of the newer connection
-to the last activity on the older one. The margin allows for in-flight requests that are reported late.
+"""Two connections are considered concurrent if the older one is still active this long after the newer one was opened. The margin allows
+for in-flight requests that are reported late.
 """
 NO_GROUP: Final = ""
 """The group id placeholder for a consumer without a group."""
@@ -58,11 +58,11 @@ class Member(NamedTuple):
 
 @dataclass(slots=True)
 class Program:
-    """One application, or several that cannot be distinguished."""
+    """A set of connections that belong to one application, or to several applications that cannot be told apart."""
 
     kind: ProgramKind
     connections: list[Connection]
-    group_ids: tuple[str, ...] = ()  # the group id for a known member, or the candidate group ids for any other consumer; "" means no group
+    group_ids: tuple[str, ...] = ()  # the consumer's group id if known, otherwise the groups it may belong to; "" means no group
     count: int = 1  # lower bound on the number of applications
     most: int = 1  # upper bound on the number of applications
 
@@ -178,8 +178,8 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
             break
         unknown = [reader for reader in unknown if reader.reads_for is None]
     present = {member.group_id for member in members}
-    # A connection may have been matched to a group that no longer has a member with this client id. In that case, the consumer has left or
-    # was removed, so treat it as a standalone consumer from now on.
+    # If the connection's group no longer has a member with this client id, the consumer has left the group or was removed. Treat it as a
+    # standalone consumer from now on.
     known = {
         reader.key: reader.reads_for if reader.reads_for in present else NO_GROUP for reader in readers if reader.reads_for is not None
     }
@@ -193,14 +193,13 @@ def _possible_groups(
 ) -> tuple[str, ...]:
     wanted = {group_id for tp in reader.level.reads for group_id in vacant.get(tp, ())}
     if not wanted:
-        # This connection does not appear to belong to any group: each group that is assigned these partitions is reading them over another
-        # connection. That information may be stale, however. The other connection may have just stopped fetching, or a new assignment may
-        # not have been reported yet.
+        # Every group that is assigned these partitions already reads them over another connection, so this connection appears to have no
+        # group. However, the other connection may have just stopped fetching, or a new assignment may not have been reported yet.
         wanted = {group_id for tp in reader.level.reads for group_id in assigned.get(tp, ())}
         return tuple(sorted(wanted)) if len(wanted) == 1 else (NO_GROUP,)
     if any(rivals[tp] > len(vacant.get(tp, ())) for tp in reader.level.reads):
-        # Each group has only one reader per partition. This partition has more readers than that allows, so at least one of them must be a
-        # standalone consumer.
+        # Within a group, only one consumer reads each partition. This partition has more consumers than its groups account for, so at least
+        # one of them must be a standalone consumer.
         wanted.add(NO_GROUP)
     return tuple(sorted(wanted))
 
@@ -208,7 +207,7 @@ def _possible_groups(
 def _groups_without_reader(
     assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connection], now_ms: float
 ) -> dict[tuple[str, int], set[str]]:
-    """For each partition, return the groups that should be reading it, but for which no connection is known to be doing so."""
+    """For each partition, return the groups that have it assigned but have no connection that is known to be fetching it."""
     vacant = dict(assigned)
     for reader in readers:
         if reader.reads_for and now_ms - reader.fetched_at_ms < READ_IDLE_MS:
@@ -234,7 +233,7 @@ def _count(connections: Sequence[Connection]) -> tuple[int, int]:
 
 
 def _max_concurrent(connections: Iterable[Connection]) -> int:
-    """Return the peak number of connections that were in use at the same time on any one node. There must be at least this many
+    """Return the peak number of connections that were in use at the same time on any one node. This is a lower bound on the number of
     applications.
     """
     by_node: dict[int, list[Connection]] = {}
@@ -255,7 +254,7 @@ def _was_used_concurrently(connection: Connection, latest: Connection) -> bool:
 
 
 def _split(connections: Sequence[Connection]) -> list[list[Connection]]:
-    """Split connections into applications by library, host or topics, where these differ."""
+    """Group connections by application. Applications are told apart by their client library, host or topics."""
     together = list(connections)
     if not together:
         return []
@@ -264,7 +263,7 @@ def _split(connections: Sequence[Connection]) -> list[list[Connection]]:
         for mark in (_software, _host, _topics):
             parts = _connected_components(together, mark)
             # A single application may write to different topics on different brokers, so it can look like several applications. Split the
-            # connections only if the result matches the number of applications that are known to exist.
+            # connections into groups only if this does not change the total number of applications.
             if len(parts) > 1 and sum(map(_max_concurrent, parts)) == programs:
                 return [piece for part in parts for piece in _split(part)]
     return [together]
@@ -285,7 +284,7 @@ def _topics(connection: Connection) -> Iterable[Hashable]:
 def _connected_components(
     connections: Iterable[Connection], marks_of: Callable[[Connection], Iterable[Hashable]]
 ) -> list[list[Connection]]:
-    """Group connections that share a value returned by ``marks_of``, either directly or transitively."""
+    """Split the connections into connected components. Two connections are linked if ``marks_of`` returns a common value for them."""
     parts: list[tuple[set[Hashable], list[Connection]]] = []
     for connection in connections:
         marks, together = set(marks_of(connection)), [connection]

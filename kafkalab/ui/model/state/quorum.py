@@ -34,8 +34,8 @@ class QuorumTracker:
         member = self._quorum.members.get(event.node_id)
         if member is not None:
             member.cause, member.changed_at_ms = event.cause, event.at_ms
-            # Take the member's state from the event. Periodic updates contain only the latest state, and a whole election can happen
-            # between two updates.
+            # Use the member state from the event rather than waiting for a periodic update. Those updates contain only the latest state, so
+            # they can miss an entire election.
             if event.epoch >= member.epoch:
                 member.state, member.epoch, member.leader_id = event.new_state, event.epoch, event.leader_id
             if event.new_state == "prospective" or (event.new_state == "candidate" and event.old_state != "prospective"):
@@ -48,13 +48,13 @@ class QuorumTracker:
         change.parts.add(Part.QUORUM)
 
     def leader_elected(self, event: ev.QuorumLeaderElected, change: ChangeSet) -> QuorumElection:
-        """Apply the election of a new active controller, and return its details."""
+        """Record that a new active controller was elected, and return the details of the election."""
         gap_ms = -1.0
         members = self._quorum.members
         if event.epoch >= self._quorum.epoch:
             self._nodes.get_or_add(event.node_id, event.at_ms, change).is_controller = True
-            # The members will not report the new epoch until shortly after the election. Update their state now to keep the display
-            # consistent. Skip members that are isolated from the new leader, because they will not learn about the election.
+            # Quorum members report the new epoch shortly after the election. Update their state now to keep the display consistent. Skip
+            # members that are isolated from the new leader, because they will not learn about the election.
             for member in members.values():
                 is_behind = member.epoch < event.epoch or (member.node_id, member.epoch) == (event.node_id, event.epoch)
                 if is_behind and not self._faults.is_cut(member.node_id, event.node_id):
@@ -62,8 +62,7 @@ class QuorumTracker:
                     if not member.is_observer:
                         member.state = "leader" if member.node_id == event.node_id else "follower"
             gap_ms = self._set_leader(event.node_id, event.epoch, event.at_ms, change)
-        # Show why the new leader started the election. The event's own cause is less useful, because it only says that the leader won a
-        # majority.
+        # Show why the new leader started the election. ``event.cause`` is less useful, because it only says that the leader won a majority.
         winner = members.get(event.node_id)
         cause = (winner.candidacy_cause if winner is not None else "") or event.cause
         election = QuorumElection(event.at_ms, event.node_id, event.epoch, event.votes, cause, gap_ms)
@@ -125,8 +124,8 @@ class QuorumTracker:
         self._failover.lead_row(self._failover.quorum, None, 0, at_ms)
 
     def refresh(self, at_ms: float, change: ChangeSet) -> None:
-        """Determine the active controller. It is the quorum leader according to the members that have the highest epoch, provided that this
-        leader is running and can still commit records.
+        """Determine the active controller. This is the leader reported by the quorum members with the highest epoch. It counts as active
+        only if it is running and can still commit records.
         """
         leader_id, epoch = -1, self._quorum.epoch
         for member in self._quorum.members.values():
@@ -140,7 +139,7 @@ class QuorumTracker:
         self._set_leader(leader_id, epoch, at_ms, change)
 
     def _lacks_majority(self, leader_id: int) -> bool:
-        """Whether a leader cannot reach enough controllers to commit records, even though it may still be acting as leader."""
+        """Whether the quorum leader can reach too few controllers to commit records. It may still be acting as leader."""
         controllers = [node.node_id for node in self._nodes.by_id.values() if node.is_controller]
         cut_off = self._faults.cut_off_from(leader_id, controllers)
         if not cut_off:

@@ -23,10 +23,10 @@ class ReplicaReports:
         self._transactions = transactions
         # Updates from brokers about replicas that the controller has not reported yet.
         self._unplaced: dict[lv.ReplicaKey, lv.ReplicaLevel] = {}
-        self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # stored because brokers send these log details only when they change
+        self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # cached, because brokers send these log details only when they change
         self._unplaced_segments: dict[lv.SegmentsKey, lv.SegmentsLevel] = {}
         self._older: dict[lv.SegmentsKey, tuple[lv.SegmentFacts, ...]] = {}
-        self._moving: set[TopicPartition] = set()  # partitions whose rates are not zero
+        self._moving: set[TopicPartition] = set()  # partitions that currently have traffic
 
     def apply_levels(self, levels: LevelChanges, now_ms: float, change: ChangeSet) -> None:
         """Apply replica updates first, and then the updates to segments and other log details."""
@@ -124,7 +124,7 @@ class ReplicaReports:
             change.touch_replica(partition.topic_partition)
 
     def sample(self, span_ms: float) -> None:
-        """Sample the partition rates."""
+        """Take a sample of each partition's rate metrics."""
         for tp in list(self._moving):
             partition = self._partitions.find(*tp)
             if partition is not None:

@@ -39,7 +39,7 @@ class StreamsInstance:
 
 @dataclass(slots=True)
 class StreamsApplication:
-    """A Kafka Streams application. The fields after ``facts`` hold values from the latest sample. For an attached cluster, most of them
+    """A Kafka Streams application. The fields after ``facts`` hold values from the latest sample. For an external cluster, most of them
     stay empty, because KafkaLab cannot see that cluster's connections.
     """
 
@@ -89,8 +89,8 @@ class StreamsApplication:
         self.restores = tuple(
             restores(self.level, connections, lambda *tp: None if (partition := find(*tp)) is None else partition.high_watermark)
         )
-        # Ignore fetch positions that do not match the current assignment. Such positions occur because a connection's last fetch is still
-        # reported after the task or the partition leader has moved elsewhere.
+        # Ignore fetch positions that do not match the current assignment. They are stale: a connection's last fetch is still reported after
+        # the task or the partition leader has moved elsewhere.
         assigned = {(member.client_id, tp) for member in self.level.members for tp in member.assignment}
         positions: dict[tuple[str, int], int] = {}
         for connection in connections:

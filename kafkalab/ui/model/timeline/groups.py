@@ -46,7 +46,7 @@ class GroupNarrator:
         self._tell(event, "●" if is_stable else "◌", Tone.OK if is_stable else Tone.MUTED, measure)
 
     def _tell(self, event: ev.GroupStateChanged, glyph: str, tone: Tone, *more: str) -> TimelineRow:
-        """Add a timeline row that shows the event's log message without the names of the group's old and new states."""
+        """Add a timeline row for a group state change. The text is the event's log message, minus the names of the old and new states."""
         headline = f"{group_in_state(event, self._timeline.voice)}, {generation(event, self._timeline.voice)}"
         words = Words(headline, short_cause(event.cause), trn("{n} member", "{n} members", event.members), *more)
         return self._timeline.add(event, glyph, tone, words, Link.group(event.group_id))
@@ -71,8 +71,8 @@ class GroupNarrator:
                 self._rebalances.pop(next(iter(self._rebalances)))
             self._rebalances[event.group_id] = JoinedRow(row, [cause], total=event.generation)
             return
-        # Take the cause only from states that start a rebalance. The cause of CompletingRebalance is "every member joined", which does not
-        # say what triggered the rebalance.
+        # Record the cause only for state changes that start a rebalance. For CompletingRebalance, the cause is "every member joined", which
+        # does not say what triggered the rebalance.
         if event.new_state in ("PreparingRebalance", "Assigning") and cause and cause not in course.names:
             course.names.append(cause)
         generations = f"{course.total} → {event.generation}" if event.generation != course.total else f"{event.generation}"

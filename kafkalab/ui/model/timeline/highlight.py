@@ -1,4 +1,4 @@
-"""Chooses the event that the time strip shows."""
+"""Chooses which recent event to show in the bar at the bottom of the window."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tracks the Java processes that the cluster host runs, and adds their timeline rows."""
+"""Tracks the Java processes that KafkaLab runs, and adds their events to the timeline."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ JAVA_SIGNS: Final = {
 
 
 class JavaPrograms:
-    """The Java processes reported by the host."""
+    """Tracks the state of the Java processes that KafkaLab runs for the cluster."""
 
     def __init__(self, timeline: TimelineRows) -> None:
         self.by_name: Final[dict[str, JavaProgram]] = {}

@@ -16,7 +16,7 @@ from kafkalab.ui.theme.formats import format_bytes, join_names
 
 
 class LogNarrator:
-    """Adds timeline rows for events on replica logs."""
+    """Adds timeline rows for events that affect replica logs."""
 
     def __init__(self, timeline: TimelineRows, name_of: NameOf) -> None:
         self._timeline = timeline

@@ -26,14 +26,14 @@ _TIMELINE_STATES: Final = (DriverState.WAIT_FOR_BROKERS, DriverState.BECOME_CONT
 
 
 class MigrationProgress:
-    """The migration state reported by the host and the controllers."""
+    """The migration state, as reported by :class:`ClusterHost` and the controllers."""
 
     def __init__(self, timeline: TimelineRows) -> None:
         self.level: MigrationLevel | None = None
-        """None for a cluster that was not started with ZooKeeper."""
+        """The migration status, or None if the cluster was not started with ZooKeeper."""
         self.copied: MetadataCopied | None = None
-        """The event that was emitted when the metadata was copied to KRaft. None if the metadata has not been copied yet, or was copied in
-        an earlier run.
+        """The event that was emitted when the metadata was copied to KRaft. None if the metadata has not been copied yet, or was copied
+        before the cluster was last started.
         """
         self.is_copied = False
         """Whether the metadata has been copied to KRaft, as last reported by a migration driver. The value is kept across quorum

@@ -1,4 +1,4 @@
-"""Timeline rows and failover view markers for node and quorum events."""
+"""Adds node and quorum events to the timeline, and marks them in the failover view."""
 
 from __future__ import annotations
 

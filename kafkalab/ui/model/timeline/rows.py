@@ -1,7 +1,7 @@
 """Timeline rows. Each row represents one event, or several similar events that happened together.
 
-The row for a single event uses the text of the event's log message (:mod:`kafkalab.analysis.wording`). The ``*Narrator`` classes in this
-package add details from the cluster model, and provide the text for rows with several events.
+If a row has one event, its text is the event's log message (:mod:`kafkalab.analysis.wording`). The ``*Narrator`` classes in this package
+add details from the cluster model. They also write the text for rows with several events.
 """
 
 from __future__ import annotations
@@ -25,8 +25,8 @@ ROWS_REMOVED_AT_ONCE: Final = 10_000
 JOIN_WINDOW_MS: Final = 1_000.0
 """An event can be merged into a row if it occurs within this time of the row's first event."""
 LATE_MAX_MS: Final = 60_000.0
-"""The maximum time by which an event is expected to be late. Events can arrive out of order because nodes report independently. If an event
-appears to exceed this limit, a clock must have been set back.
+"""The longest expected delay before an event arrives. Events can arrive out of order because nodes report independently. If the delay
+appears to be longer, a clock must have been set back.
 """
 JOINABLE_MAX: Final = 256
 NAMES_SHOWN_MAX: Final = 4
@@ -37,19 +37,19 @@ EventWriters = Mapping[type[ev.Event], Callable[[Any], None]]
 
 @dataclass(slots=True)
 class TimelineRow:
-    """The description of an event. Recent rows may be rewritten when similar events are merged into them."""
+    """A timeline row that describes an event. A recent row may be updated when a similar event is merged into it."""
 
     number: int  # zero-based sequence number; not affected when older rows are removed
     at_ms: float
     glyph: str
     tone: Tone
     headline: str  # what happened
-    detail: str  # cause and impact
+    detail: str  # the event's cause and impact
     link: Link
     kind: str  # the event's class name, for filters
     node_id: int
     count: int = 1  # the number of merged events
-    event: ev.Event | None = None  # the first merged event
+    event: ev.Event | None = None  # the first of the events that were merged into this row
 
 
 @dataclass(slots=True)
@@ -136,7 +136,7 @@ class TimelineRows:
     def keep_joinable(self, key: tuple[object, ...], row: TimelineRow, name: str, other: str = "", total: int = 1) -> JoinedRow:
         """Allow later events with this key to be merged into ``row``."""
         if len(self._joinable) > JOINABLE_MAX:
-            # Events are only merged into recent rows, so drop the older half of the entries.
+            # Drop the older half of the entries. They are no longer needed, because events are merged only into recent rows.
             for old in list(self._joinable)[: JOINABLE_MAX // 2]:
                 del self._joinable[old]
         joined = self._joinable[key] = JoinedRow(row, [name], [other], total)

@@ -27,7 +27,7 @@ class EnsembleNarrator:
         }
 
     def _state_changed(self, event: zk.EnsembleStateChanged) -> None:
-        # Add a row only for the "looking" state. Transitions to the other states are covered by more detailed events.
+        # Add a timeline row only when a server enters ZooKeeper's LOOKING state. Other transitions are covered by more detailed events.
         if event.new_state == "looking":
             self._timeline.tell(event, "◌", Tone.MUTED, Link.node(event.node_id))
 

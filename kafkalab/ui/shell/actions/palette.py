@@ -155,7 +155,7 @@ class CommandPalette(QFrame):
         entry = self._model.entry(row)
         if entry is None or entry.reason:
             return
-        # Close the palette before running the action, which may open a dialog.
+        # Close the command palette before running the action, because the action may open a dialog.
         self._dismiss()
         entry.run()
 

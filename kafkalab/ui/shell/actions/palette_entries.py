@@ -1,4 +1,6 @@
-"""Collects the command palette's entries: all actions, entries added by features, and navigable cluster entities."""
+"""Collects the command palette's entries: all actions, any entries that features add, and the cluster resources that the user can jump
+to.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +16,7 @@ from kafkalab.ui.theme.plain_text import without_mnemonic
 
 
 def palette_entries(context: WindowContext) -> list[PaletteEntry]:
-    """The entries for the current cluster state."""
+    """Return the command palette entries for the current cluster state."""
     return [*_actions(context), *(entry for source in context.palette_sources for entry in source()), *_resources(context)]
 
 

@@ -11,9 +11,7 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def add_change(context: WindowContext, action: Action) -> None:
-    """Register an action that modifies the cluster. The first command that the action runs determines the action's menu placement and
-    tooltip.
-    """
+    """Register an action that modifies the cluster. Its menu and tooltip are taken from the first entry in ``action.commands``."""
     command = next(iter(action.commands))
     marks, tip = COMMANDS[command].marks, tip_of(command, f"lab.{command}(…)")
     context.registry.add(

@@ -48,7 +48,7 @@ class ChangeDialog(FormDialog):
             self.submit_button.setProperty("role", "danger")
 
     def add_preview(self, preview: QWidget) -> None:
-        """Add a preview table below the fields."""
+        """Add a table below the input fields that previews the change."""
         self.body.insertWidget(1, preview, 100)
 
     def tool(self) -> Sequence[str]:

@@ -21,7 +21,7 @@ FIELD_WIDTH: Final = 200
 
 
 class PlainTable(RowTable, Generic[Row]):
-    """A sortable table without a row of controls above it."""
+    """A sortable table without a toolbar."""
 
     def __init__(
         self, context: WindowContext, name: str, columns: Sequence[Column[Row]], key: Callable[[Row], Hashable], widths: Sequence[int]
@@ -53,7 +53,7 @@ class ToolLine(CopyBox):
         if words != self._shown:
             self._shown = words
             access = self._context.gateway.access()
-            # If there is no properties file with the user's credentials, point the CLI command at the listener that the app itself uses.
+            # If there is no properties file with the user's credentials, make the CLI command connect to the same listener as the app.
             address = self._context.gateway.bootstrap_servers() if access.properties_file else access.bootstrap_servers
             if words and (properties := access.properties_file or access.own_properties_file):
                 words = [*words, "--command-config", str(properties)]

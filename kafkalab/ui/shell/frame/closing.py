@@ -16,7 +16,7 @@ CARD_WIDTH = 380
 
 
 class ClosingOverlay(QWidget):
-    """Shows which nodes are still running. *Quit now* kills them."""
+    """Shows which nodes are still running while the app shuts down. The *Quit now* button kills them."""
 
     quit_now = Signal()
 

@@ -1,4 +1,4 @@
-"""Builds an entity's context menu. The ⋯ button on the entity's page opens the same menu."""
+"""Builds the context menu for an item such as a broker or a topic. The ⋯ button on the item's page opens the same menu."""
 
 from __future__ import annotations
 

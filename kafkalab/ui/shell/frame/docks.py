@@ -49,7 +49,7 @@ class Docks:
     def add(self, title: str, panel: QWidget, *extras: QWidget) -> None:
         """Put a panel into a new dock, with ``extras`` in the title bar."""
         dock = QDockWidget(tr(title), self._window)
-        # Saved layouts refer to the sidebar by its former name.
+        # Keep the sidebar's former name, "explorer", because saved layouts still use it.
         dock.setObjectName("dock.explorer" if title == SIDEBAR else f"dock.{title.lower()}")
         dock.setWidget(panel)
         dock.setTitleBarWidget(QWidget() if title == SIDEBAR else DockTitle(tr(title), *extras))

@@ -1,4 +1,4 @@
-"""Passes files that are dropped on the window to the feature that can use them."""
+"""Handles drag and drop by passing each dropped file to the feature that can open it."""
 
 from __future__ import annotations
 

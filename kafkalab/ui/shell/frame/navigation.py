@@ -31,7 +31,7 @@ _KEYS: Final = (
 
 
 class Navigation:
-    """Registers the navigation actions and *Find*."""
+    """Registers the navigation actions and the *Find* action."""
 
     def __init__(self, context: WindowContext, docks: Docks, strip: QWidget) -> None:
         self._strip = strip
@@ -118,7 +118,7 @@ class Navigation:
         _focus_within(self._context.stage.tab)
 
     def _go_to_first(self, page: str) -> None:
-        """Go to a page's first available tab. Some tabs are unavailable for an attached cluster."""
+        """Go to a page's first available tab. Some tabs are unavailable for an external cluster."""
         self._go(page, next((key for key, tab in self._context.stage.tabs[page].items() if not tab.why_not()), ""))
 
     def _panes(self) -> list[QWidget]:
@@ -138,8 +138,8 @@ class Navigation:
                 return
 
     def _find(self) -> None:
-        # The *Find* action never moves the focus to the sidebar. A user who has just selected a topic there most likely wants to search
-        # within that topic. To filter the sidebar itself, the user can simply start typing.
+        # The *Find* action never focuses the sidebar filter, because a user who has just selected a topic most likely wants to search
+        # within it. The user can filter the sidebar by simply typing in it.
         stage, timeline = self._context.stage, self._docks[TIMELINE]
         if (self._has_focus(timeline) and _focus_filter(timeline)) or _focus_filter(stage.tab):
             return

@@ -1,4 +1,4 @@
-"""Keeps the page, the sidebar, the inspector and the selection in sync.
+"""Keeps the current page, the sidebar and the inspector in sync with the selection.
 
 The selection is either the entity that the page is about, such as a topic, or an item on that page, such as a partition. Selecting an item
 on the page opens the inspector.
@@ -31,8 +31,8 @@ class Showing(QObject):
         self._subject: Link | None = None
         self._is_returning = False
         self._awaited: Link | None = None
-        """The entity whose page should be reopened. The page was closed because the entity does not exist at the point in time being
-        viewed. It reopens when the view reaches a time at which the entity exists.
+        """The entity whose page was closed because the entity does not exist at the displayed time. The page reopens when the user moves to
+        a time at which the entity exists.
         """
         context.selection.changed.connect(self._selected)
         context.selection.returned.connect(self._return_to_page)
@@ -92,7 +92,7 @@ class Showing(QObject):
         )
 
     def place_inspector(self) -> None:
-        """Open the inspector if an item on the page is selected, and close it otherwise."""
+        """Open the inspector if the page has a selected item. Otherwise, close the inspector."""
         context, link = self._context, self._context.selection.link
         is_part = link is not None and link.kind not in (context.stage.page.kind, context.stage.tab.is_about, LinkKind.PLACE)
         self._inspector.setVisible(is_part or context.inspector.has_detail)

@@ -142,7 +142,7 @@ class Sidebar(QWidget):
             top += height + (GAP if section < upper else 0)
 
     def refresh(self, now_ms: float) -> None:
-        """Refresh everything."""
+        """Refresh all rows in the sidebar."""
         self._hidden_tones.clear()
         self._model.refresh(now_ms)
 
@@ -158,8 +158,8 @@ class Sidebar(QWidget):
         self._mark_visible_rows()
 
     def show_first_of(self, *links: Link | None) -> None:
-        """Highlight the sidebar row for the first of the given entities that has one. If a newly selected row is inside a collapsed folder,
-        the folder is expanded. Collapsed topics stay collapsed.
+        """Highlight the first of the given entities that appears in the sidebar. If a newly selected row is inside a collapsed folder, the
+        folder is expanded. Collapsed topics stay collapsed.
         """
         self._hide_unlisted()
         current = self._tree.currentIndex()

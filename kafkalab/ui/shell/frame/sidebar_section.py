@@ -83,7 +83,7 @@ class SectionTree(QTreeView):
         return [self.heading, *self.rows_from(self.indexAt(QPoint(WIDTH_MIN // 2, ROW_HEIGHT)), self.height() // ROW_HEIGHT)]
 
     def last_row(self) -> QModelIndex:
-        """Return the last row that is not inside a collapsed row."""
+        """Return the last row that is not hidden under a collapsed parent."""
         index = self.heading
         while self.isExpanded(index) and (count := self.model().rowCount(index)):
             index = self.model().index(count - 1, 0, index)

@@ -44,7 +44,7 @@ class TimelinePanel(QWidget):
     activated = Signal(object)
     why_requested = Signal(object)  # emits the Event to explain
     moment_chosen = Signal(float)
-    """Emits the timestamp of the row that the user clicked. While the user is viewing the history, selecting a row with the keyboard also
+    """Emits the timestamp of the row that the user clicked. While the app is showing a past state, selecting a row with the keyboard also
     emits this signal.
     """
 
@@ -141,8 +141,8 @@ class TimelinePanel(QWidget):
         return bisect_right(range(model.rowCount()), model.shown_until_ms, key=lambda row: getattr(model.row_at(row), "at_ms", inf))
 
     def reveal(self, link: Link) -> bool:
-        """Scroll to the latest row about the linked item. If the filter hides that row, clear the filter first. Returns False if there is
-        no such row.
+        """Scroll to the latest row about the entity that ``link`` refers to. If the filter hides that row, clear the filter first. Returns
+        False if there is no such row.
         """
         for attempt in ("filtered", "all"):
             if attempt == "all" and self.filter.text():

@@ -44,7 +44,8 @@ def breakable(text: str) -> str:
 class FactRow(QWidget):
     """A property row, with the name on the left and the value on the right. A row with a link is clickable.
 
-    Metric values are truncated to one line. Descriptive text rarely changes, so it is word-wrapped instead.
+    Metric values are truncated to one line, so that frequent updates do not change the row height. Descriptive text rarely changes, so it
+    is word-wrapped.
     """
 
     def __init__(self, selection: Selection, act: Callable[[NoticeAction], None]) -> None:

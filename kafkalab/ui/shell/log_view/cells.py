@@ -1,5 +1,5 @@
-"""Fetches the contents of the records that are visible in the log view. They are read from the brokers, whereas everything else in the view
-comes from telemetry.
+"""Fetches the contents of the records that are visible in the log view. The contents are read from the brokers, whereas everything else in
+the view comes from telemetry.
 
 A broker cannot be queried while it is down or while the user is viewing the history. In those cases, the records come from earlier reads
 and from captured requests.
@@ -34,7 +34,7 @@ AROUND: Final = 16
 read.
 """
 CAPTURED_REQUESTS: Final = 500
-"""While the user is viewing the history, record contents come from captured Produce requests. This is the number of requests to search."""
+"""The number of captured Produce requests to search for record contents when the user has rewound to an earlier time."""
 
 
 class CellsRequest(NamedTuple):
@@ -174,7 +174,9 @@ class CellReader(QObject):
         self._pause.start()
 
     def _clear_cells(self) -> None:
-        """Discard the displayed records after a jump in time, because the same offsets may now refer to different records."""
+        """Discard the displayed records after the user seeks to another point in time, because the same offsets may now refer to different
+        records.
+        """
         if self._job is not None:
             self._job.cancel()
         self._answers, self._writes, self._recalled, self._searched = {}, {}, [], []

@@ -1,4 +1,4 @@
-"""A card with the log view, its overview and its buttons. Used by a topic's Log tab and a group's Position tab."""
+"""A panel that contains the log view, its overview bar and its buttons. Used by a topic's Log tab and a group's Position tab."""
 
 from __future__ import annotations
 

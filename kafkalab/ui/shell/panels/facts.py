@@ -11,7 +11,7 @@ from kafkalab.ui.shell.parts.stage_view import StageView
 
 
 def facts_of(context: WindowContext, page: str) -> QAbstractItemModel:
-    """The details of a page's current tab as a table."""
+    """Return the content of a page's current tab as a table."""
     tab = context.stage.tab_of(page)
     if not tab.why_not():
         content = tab.content()

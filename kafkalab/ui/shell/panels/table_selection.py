@@ -1,4 +1,4 @@
-"""Connects a table to the shared selection."""
+"""Keeps a table's selection in sync with the selection that all views share."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from kafkalab.ui.widgets.row_table import RowTable
 
 
 class TableSelection(QObject):
-    """Keeps a table's current row and the shared selection in sync.
+    """Keeps a table's current row in sync with the selection that all views share.
 
     :param kind: the kind of entity that each row represents.
     :param open_menu: a callback that opens an entity's context menu at a screen position.

@@ -26,9 +26,9 @@ from kafkalab.ui.widgets.boxes import hbox, vbox
 
 HEIGHT: Final = 50
 TEXT_WIDTH_MIN: Final = 440
-"""The minimum width of a diagnosis's text. If there is not enough room, the buttons move below the text."""
+"""The minimum width of a diagnostic message. If there is not enough room, the buttons move below the message."""
 MARKS: Final = {Tone.WARN: "▲", Tone.ERROR: "✕"}
-"""The symbol shown on the page and in the sidebar for each diagnosis severity. Severities that are not listed are informational and have no
+"""The symbol shown on the page and in the sidebar for each problem severity. Severities that are not listed are informational and have no
 symbol.
 """
 
@@ -46,15 +46,15 @@ class Diagnosis:
 
     @classmethod
     def of_notice(cls, notice: Notice | None) -> Diagnosis | None:
-        """Convert the cluster notice to a diagnosis with warning or error severity."""
+        """Convert the cluster's :class:`Notice` to a :class:`Diagnosis`, whose severity is either warning or error."""
         if notice is None:
             return None
         return cls(notice.headline, notice.detail, notice.actions, Tone.ERROR if notice.tone is Tone.ERROR else Tone.WARN)
 
     @classmethod
     def of_finding(cls, finding: Finding | None) -> Diagnosis | None:
-        """Build a diagnosis from a finding. The diagnosis includes the finding's advice and quick fix, and links to the supporting requests
-        and the related lesson.
+        """Convert a finding to a :class:`Diagnosis` for display. The result includes the advice, the quick fix, and links to the relevant
+        requests and lesson.
         """
         if finding is None:
             return None
@@ -94,7 +94,7 @@ class Heading:
     title: str
     facts: Sequence[str] = ()
     diagnosis: Diagnosis | None = None
-    """An additional diagnosis that appears on the page but does not add a symbol to the sidebar."""
+    """An additional diagnostic message that appears on the page but is not flagged in the sidebar."""
 
 
 def _fit_summary(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
@@ -199,7 +199,7 @@ class DiagnosisBox(QWidget):
         return self.heightForWidth(width)
 
     def show_diagnosis(self, found: Diagnosis | None) -> None:
-        """Show a diagnosis, or clear it if ``found`` is None."""
+        """Show the description of a problem, or clear it if ``found`` is None."""
         before, self.shown = self.shown, found
         if found == before:
             return
@@ -209,8 +209,8 @@ class DiagnosisBox(QWidget):
             return
         if before is None:
             announce(self, found.headline)
-        # If only the text has changed, keep showing the problem that the user is viewing. The text changes constantly for the many
-        # diagnoses that include a count or duration.
+        # If only the text has changed, keep showing the problem that the user is viewing. Many problem descriptions include a count or
+        # duration, so they change constantly.
         if before is None or (before.tone, before.actions, len(before.others)) != (found.tone, found.actions, len(found.others)):
             self._position = 0
         self._display((found, *found.others))

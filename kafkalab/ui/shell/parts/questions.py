@@ -16,9 +16,9 @@ class Order:
 
     asked: Call
     send: Callable[[], object]
-    """Runs the command unchanged, if no confirmation is needed."""
+    """Runs the command as given. Called if no confirmation is needed."""
     withdraw: Callable[[], object] = lambda: None
-    """Closes the dialog that issued the command. Called when a confirmation dialog is shown in its place."""
+    """Closes the dialog that issued the command. Called when a confirmation dialog replaces that dialog."""
 
 
 class Questions:

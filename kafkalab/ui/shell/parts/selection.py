@@ -34,16 +34,16 @@ class Selection(QObject):
 
     @property
     def link(self) -> Link | None:
-        """A link to the selected entity."""
+        """A :class:`Link` that identifies the selected entity."""
         return self._link
 
     def latest(self, *kinds: LinkKind) -> Link | None:
-        """Return a link to the most recently selected entity of any of the given kinds."""
+        """Return a :class:`Link` to the most recently selected entity whose kind is one of those given."""
         return next((link for link in reversed(self._latest.values()) if link.kind in kinds), None)
 
     def select(self, link: Link | None, page_left: str = "") -> None:
-        """Select a link, or pass None to clear the selection. If the user has just switched pages, ``page_left`` is the page that showed
-        the previous selection.
+        """Select the entity that ``link`` points to, or pass None to clear the selection. If the user has just switched pages,
+        ``page_left`` is the page that showed the previous selection.
         """
         if link == self._link:
             return

@@ -72,13 +72,13 @@ class Services:
         """The saved clusters; None in a window that cannot switch clusters."""
         self.requests = RequestsFocus()
         self.records_pages: list[RecordsPage] = []
-        """The Records view and the Records tab, if they have been built."""
+        """The Records view and the Records tab, if they have been created."""
         self.connectors: Mapping[str, ConnectorSign] = {}
         """The state of each connector, keyed by name. Empty while the user is viewing a past state."""
         self.connector_listeners: list[Callable[[], None]] = []
         """Called when :attr:`connectors` changes."""
         self.ledger_tiles: Callable[[str], list[QWidget]] = lambda page: []
-        """Builds the tiles that display the ledger's record counts on the topic, client or group page."""
+        """Builds the tiles that show record delivery counts from the ledger. They appear on the topic, client and group pages."""
         self.dismissed_counts: dict[tuple[str, str, str], tuple[float, int]] = {}
         """The ledger warnings that the user has dismissed, such as a warning about lost records. Maps (kind, topic, application or group
         id) to the dismissal time and the record count at that time.

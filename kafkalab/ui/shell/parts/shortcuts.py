@@ -21,7 +21,9 @@ _OLD_IDS: Final = {
 
 
 class Shortcuts(QObject):
-    """Applies saved shortcuts as actions are registered. Shortcuts are kept unique, because Qt ignores an ambiguous shortcut."""
+    """Applies the user's saved keyboard shortcuts to each action when it is registered. No two actions may share a shortcut, because Qt
+    ignores ambiguous shortcuts.
+    """
 
     def __init__(self, registry: ActionRegistry, saved: SavedItems) -> None:
         super().__init__(registry)

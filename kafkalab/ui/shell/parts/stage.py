@@ -1,5 +1,5 @@
-"""The central pane, called the *stage*. It shows one page at a time. From top to bottom, it contains a header, tabs, a diagnosis, the tab's
-content, and messages.
+"""The central pane, called the *stage*. It shows one page at a time. From top to bottom, it contains a header, tabs, a diagnostic banner,
+the tab's content, and messages.
 
 A tab's content is built when it is first shown, so that its imports do not delay startup.
 """
@@ -32,7 +32,7 @@ CLIENT: Final = "Client"
 GROUP: Final = "Groups"
 WIDTH_MIN, HEIGHT_MIN = 424, 200
 DIAGNOSIS_HEIGHT: Final = 58
-"""The height of a two-line diagnosis, including its margins."""
+"""The height of a two-line problem message, including its margins."""
 
 Build = Callable[[], QWidget]
 
@@ -50,8 +50,8 @@ class Page:
     order: int
     kind: LinkKind = LinkKind.PLACE
     place: str = ""
-    """The key of this page's parent in the sidebar, or an empty string for a top-level page. For a detail page, the sidebar lists the
-    individual entities under this parent.
+    """The key of this page's parent in the sidebar, or an empty string for a top-level page. If the page shows a single entity, such as a
+    topic, the sidebar lists all such entities under the parent.
     """
     thing: Callable[[], Link | None] | None = None
     """Returns the entity that a detail page is showing. None for all other pages."""
@@ -78,7 +78,7 @@ class Page:
 
     @property
     def subject(self) -> Link | None:
-        """A link to the displayed entity, or to the page itself."""
+        """A :class:`Link` to the entity that the page displays, or to the page itself."""
         return Link.place(self.key) if self.thing is None else self.thing()
 
 
@@ -95,7 +95,7 @@ class Tab(QWidget):
         self.is_offered: Callable[[], bool] = lambda: True
         """Whether the tab applies to this kind of cluster. If not, it is omitted from the tab bar."""
         self.facts: Callable[[], QAbstractItemModel] | None = None
-        """Returns the tab's content in tabular form. Used for tabs that draw their own content."""
+        """For a custom-painted tab, a function that returns the same information as a table model."""
         self.is_about: LinkKind | None = None
         """The kind of entity that this tab describes. The inspector uses this to avoid repeating properties that the tab already shows."""
         self.has_own_notice = False
@@ -152,7 +152,7 @@ class Stage(QWidget):
     tab_changed = Signal()
     """Emitted when the current tab or the current page changes."""
     refresh_requested = Signal()
-    """Emitted by a feature when its heading or diagnosis changes without a corresponding model change."""
+    """Emitted when a page's heading or problem description needs updating even though the model has not changed."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -165,7 +165,7 @@ class Stage(QWidget):
         self._chosen: dict[str, str] = {}
         self._shown: Tab | None = None
         self._diagnosed: Tab | None = None
-        """The tab that was active when the diagnosis box was last positioned."""
+        """The tab that was active when the :class:`DiagnosisBox` was last positioned."""
         self.head = PageHead()
         self.diagnosis = DiagnosisBox()
         self.banner = Banner()
@@ -184,7 +184,7 @@ class Stage(QWidget):
         self._diagnosis_room.setFixedHeight(0)
         self._diagnosis_room.installEventFilter(self)
         vbox(self.head, self.tab_row, hairline(), self._diagnosis_room, (scroll, 1), self.banner, on=self, margins=0, spacing=0)
-        # Keep the diagnosis box out of the layout, because it sometimes has to overlap the content.
+        # Keep the widget for diagnostic messages out of the layout, because it sometimes has to overlap the page content.
         self.diagnosis.setParent(self)
         self.diagnosis.installEventFilter(self)
 
@@ -214,7 +214,7 @@ class Stage(QWidget):
 
     @property
     def shows_own_notice(self) -> bool:
-        """Whether the current tab has its own notice for problems and is short enough to fit on the page. In a taller tab, the notice could
+        """Whether the current tab displays its own problem banner and fits on the page without scrolling. In a taller tab, the banner could
         scroll out of view.
         """
         return self.tab.has_own_notice and self.tab.minimumSizeHint().height() <= self._scroll.height() + self._diagnosis_room.height()
@@ -268,7 +268,7 @@ class Stage(QWidget):
             self.show_page(self.current)
 
     def step_tab(self, step: int) -> None:
-        """Switch to the next or previous tab, including the tabs inside groups."""
+        """Switch to the next or previous tab, including nested tabs."""
         keys = [(tab.page, tab.key) for tab in self.tab_row.tabs]
         self.show_page(*keys[(keys.index((self.current, self.tab.key)) + step) % len(keys)])
 
@@ -281,13 +281,13 @@ class Stage(QWidget):
         self.tab_row.show_tabs(labels, (self.current, self.tab.key), parent.corner)
 
     def show_diagnosis(self, found: Diagnosis | None) -> None:
-        """Show a diagnosis directly below the tabs, or clear it."""
+        """Show a description of the current problem directly below the tabs, or clear it."""
         self.diagnosis.show_diagnosis(found)
         self._place_diagnosis()
 
     def _place_diagnosis(self) -> None:
-        """Position the diagnosis box. If a new diagnosis arrives while the mouse is over the page, the box is shown as an overlay until the
-        mouse leaves. This keeps the content from shifting under the pointer.
+        """Position the box that describes the current problem. If a problem appears while the mouse is over the page, the box overlays the
+        content until the mouse leaves. This keeps the content from shifting under the pointer.
         """
         box, room, tab = self.diagnosis, self._diagnosis_room, self._shown
         height = 0 if box.shown is None else box.fit_width(self.width())

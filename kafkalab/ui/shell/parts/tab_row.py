@@ -37,7 +37,7 @@ GROUPS: Final = (
 
 
 class TabLabel(NamedTuple):
-    """The page key and tab key that identify a tab, and its display title."""
+    """A tab's page key, tab key and display title."""
 
     page: str
     key: str

@@ -202,7 +202,7 @@ class TopBar(QWidget):
             self.refresh()
 
     def refresh(self) -> None:
-        """Show the current state."""
+        """Update the top bar to show the current cluster state."""
         cluster = self._cluster
         sign = HEALTH_SIGNS[cluster.health.level]
         if self.hides_health:

@@ -1,4 +1,4 @@
-"""Provides the rewind and playback actions, the recording limits, and the bar that is shown while the user views the history."""
+"""Provides the rewind and playback actions, the recording limits, and the bar that appears when the user has rewound to an earlier time."""
 
 from __future__ import annotations
 

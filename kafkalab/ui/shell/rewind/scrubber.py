@@ -39,7 +39,7 @@ _AT: Final = attrgetter("at_ms")
 
 
 def tone_of(row: TimelineRow) -> Tone:
-    """Return the semantic color of an event's marker on the time slider."""
+    """Return the :class:`Tone` that determines the color of an event's marker on the time slider."""
     return Tone.MUTED if row.tone in (Tone.TEXT, Tone.OFF) else row.tone
 
 
@@ -48,7 +48,9 @@ def _severity(row: TimelineRow) -> tuple[bool, bool]:
 
 
 class Scrubber(QWidget):
-    """The time slider. Clicking near a mark seeks to its event. The time range is frozen during a drag."""
+    """The time slider. Clicking near an event marker seeks to that event. The slider's range does not change while the user is dragging
+    it.
+    """
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__()

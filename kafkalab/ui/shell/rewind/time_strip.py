@@ -30,8 +30,8 @@ DROPPED_TIP: Final = translatable(
     "These events were dropped because they arrived faster than the app could process them. Rates and offsets are not affected."
 )
 _LONG_NAME: Final = re.compile(r"\S{65,}")
-"""Matches very long names in an event's text, so that they can be shortened. It matches every long name in the text, not just the resource
-that the event is about. Kafka's error names and most config names are too short to match.
+"""Matches very long names anywhere in an event's text, so that they can be shortened. This includes names other than the event's own
+resource. Kafka's error names and most config names are too short to match.
 """
 
 Shapes = Sequence[Sequence[tuple[int, int]]]
@@ -75,7 +75,7 @@ class _PlaybackButton(QAbstractButton):
 
 
 class TimeStrip(QWidget):
-    """The collapsed form of the timeline."""
+    """The bar at the bottom of the window that serves as a collapsed timeline."""
 
     def __init__(self, context: WindowContext, timeline: QAction) -> None:
         super().__init__()
@@ -147,8 +147,8 @@ class TimeStrip(QWidget):
         cluster = self._context.cluster
         self.scrubber.refresh()
         if cluster.timeline:
-            # There are two cases where we show the newest event instead of the most important one. The first is a mystery lesson, where the
-            # most important event could give away the cause. The second is when the user has stepped to an event and expects to see it.
+            # In two cases, show the newest event instead of the most important one. In a troubleshooting ("mystery") lesson, the most
+            # important event could give away the cause. And if the user has jumped to an event, they expect to see that event.
             shows_newest = self._context.hides_diagnoses or self._context.player.is_at_event
             row = cluster.timeline[-1] if shows_newest else most_important_recent(cluster.timeline, cluster.now_ms)
             self._time.set_text(format_clock_second(row.at_ms))

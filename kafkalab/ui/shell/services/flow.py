@@ -42,7 +42,7 @@ class FlowPage(Protocol):
     def limit_controls(self, controls: Collection[str] | None) -> None:
         """Show only the named controls in the topic diagram, or all of them if ``controls`` is None.
 
-        ``write`` is the form that sends a record. ``kill``, ``restart`` and ``resume`` are the buttons on the broker cards.
+        ``write`` is the form that sends a record. ``kill``, ``restart`` and ``resume`` are the buttons shown on each broker.
         """
 
     def prefill(self, key: str, value: str) -> None:

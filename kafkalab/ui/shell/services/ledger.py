@@ -16,14 +16,14 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Diagnosis
 
 _DIAGNOSED: Final = ("lost", "duplicated", "reordered", "skipped")
-"""The ledger counts that trigger a warning, most severe first. Unknown delivery outcomes and repeated fetches are normal in Kafka, so they
-do not trigger warnings.
+"""The kinds of delivery problem that trigger a warning, most severe first. Unknown delivery outcomes and repeated fetches are left out,
+because they are normal in Kafka.
 """
 
 
 def dismiss(context: WindowContext, count: CountOf) -> None:
-    """Hide the warning for a ledger count, such as lost records, until the count changes. The warning still appears if the user rewinds to
-    an earlier time.
+    """Hide a ledger warning, such as the warning about lost records, until the number of affected records changes. The warning still
+    appears if the user rewinds to an earlier time.
     """
     cluster = context.cluster
     for part, value in cluster.ledger.troubles(count.scope, count.kind).items():
@@ -31,8 +31,8 @@ def dismiss(context: WindowContext, count: CountOf) -> None:
 
 
 def undismissed(context: WindowContext, count: CountOf) -> dict[tuple[str, str], int]:
-    """Break down a ledger count, such as lost records, by (topic, application or group id). Counts that are zero or whose warning was
-    dismissed are omitted.
+    """Break down a record count, such as the number of lost records, by topic and by application or group. An entry is omitted if it is
+    zero or the user has dismissed its warning.
     """
     cluster, dismissed = context.cluster, context.services.dismissed_counts
 

@@ -8,7 +8,7 @@ from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.shell.context import WindowContext
 
 LEARN: Final = "Learn"
-"""The page key, which is stored in settings files."""
+"""The page's identifier, which is stored in settings files."""
 LESSONS: Final = "lessons"
 MYSTERIES: Final = "mysteries"
 FOLDER: Final = "folder"

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from kafkalab.analysis.requests.row import Row
 
 REQUESTS: Final = "Requests"
-"""The page key."""
+"""The key that identifies the Requests page."""
 REQUEST: Final = "request"
 """Include this in ``Action.on`` to add an action to the request context menu."""
 
@@ -32,7 +32,7 @@ class RequestsList(Protocol):
     """A list of requests."""
 
     def show_only(self, where: str, picked: Picked | None) -> None:
-        """Replace the filter."""
+        """Replace the list's current filter."""
 
 
 def show_requests(context: WindowContext, where: str = "", *, picked: Picked | None = None) -> None:

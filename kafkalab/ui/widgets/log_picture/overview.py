@@ -27,8 +27,8 @@ TEETH_APART: Final = 3
 
 
 class Overview(QWidget):
-    """A strip that shows the entire log for the row that is selected in the log view. The user can scroll the log view by clicking or
-    dragging in the strip, or with the navigation keys.
+    """An overview bar that shows the entire log for the selected row. The user can scroll the log view by clicking or dragging in the bar,
+    or with the navigation keys.
     """
 
     def __init__(self, picture: LogPicture) -> None:

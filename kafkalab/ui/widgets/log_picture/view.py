@@ -32,13 +32,13 @@ from kafkalab.ui.widgets.painting import pen, ring, rounded
 from kafkalab.ui.widgets.regions import HitRegion, Shape
 
 CELL_WIDTH: Final = 58
-"""The cell width that fits an eight-character key."""
+"""The width of a record's cell, which is enough for an eight-character key."""
 NAMES_WIDTH: Final = 176
 RIGHT_MARGIN: Final = 16
 DRAG_FROM: Final = 4
 ZOOM_STEP: Final = Fraction(2)
 WHEEL_DOUBLES_AT: Final = 180
-"""The wheel rotation that doubles the zoom, in Qt's wheel units (120 per notch)."""
+"""The amount of mouse wheel rotation that doubles the zoom, in Qt's units (120 per notch)."""
 GLIDE_MS: Final = 160
 _PARTS: Final = (Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.RATES, Part.FAULTS, Part.LEDGER)
 """A change to any of these parts of the model always refreshes the log view. Replica offset changes are handled separately, because they
@@ -208,12 +208,12 @@ class LogPicture(PaintedView):
         self._place()
 
     def show_offsets(self, partition: TopicPartition, offsets: range) -> None:
-        """Zoom to an offset range. A small range is shown as individual cells."""
+        """Zoom to an offset range. If the range is small, each record is drawn separately."""
         self.viewport.show(partition, offsets, self._cells_across())
         self._place()
 
     def choose(self, spot: Spot | None) -> None:
-        """Select a record. The view stops following the log end, so that the record stays visible."""
+        """Select a record. The view stops scrolling automatically to the log end, so that the record stays visible."""
         self.chosen = spot
         if spot is not None:
             self.viewport.reveal(spot.partition, spot.offset)
@@ -416,7 +416,7 @@ class LogPicture(PaintedView):
                 event.ignore()
 
     def focused_region(self) -> HitRegion | None:
-        """Return the hit region for the name label of the current row."""
+        """Return the clickable area of the current row's label."""
         return None if (placement := self.current) is None else self.regions.of(placement.lane.link)
 
     def _step(self, placement: Placed, offsets: int) -> None:

@@ -77,14 +77,14 @@ def assign_uniform(members: Mapping[str, Subscriber], partition_counts: Mapping[
     for topic_id in sorted(subscribers):
         topics_by_subscribers[tuple(subscribers[topic_id])].append(topic_id)
     pools = [_Pool(ids, topics, members, partition_counts) for ids, topics in topics_by_subscribers.items()]
-    # Start with the partition pools that have the fewest subscribers, because they are the most constrained.
+    # Start with the sets of partitions that have the fewest subscribers, because there are the fewest ways to assign them.
     pools.sort(key=lambda pool: len(pool.owned))
     loads = dict.fromkeys(members, 0)
     for pool in pools:
         for member_id, partitions in pool.owned.items():
             loads[member_id] += len(partitions)
     for _ in range(ROUNDS_MAX if len(pools) > 1 else 1):
-        # Use sum() rather than any(), which would stop balancing at the first pool that moves a partition.
+        # Use sum() rather than any(). any() would short-circuit after the first move and leave the remaining ``pools`` unbalanced.
         if not sum([pool.even_out(loads) for pool in pools]):
             break
     targets: dict[str, dict[uuid.UUID, set[int]]] = {member_id: defaultdict(set) for member_id in members}
@@ -125,8 +125,8 @@ class _Pool:
         self._free = [number for number in range(self._size) if not is_owned[number]]
 
     def even_out(self, loads: dict[str, int]) -> bool:
-        """Move this pool's partitions to balance the subscribers' loads as evenly as possible. A subscriber's load is its partition count
-        across all pools. Return whether any partition moved.
+        """Reassign these partitions so that the subscribers' partition counts are as even as possible. The counts include partitions from
+        every :class:`_Pool`. Return whether any partition moved.
         """
         others = {member_id: loads[member_id] - len(partitions) for member_id, partitions in self.owned.items()}
         level = _level(sorted(others.values()), self._size)

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 
 
 class ClassicMembers:
-    """Handles classic protocol requests from consumer group members."""
+    """Handles requests from members that use the classic protocol in a KIP-848 consumer group."""
 
     def __init__(self, groups: ConsumerGroups, topics: GroupTopics, *, config: BrokerConfig, rng: Random) -> None:
         self._groups = groups

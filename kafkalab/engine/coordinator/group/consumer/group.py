@@ -69,7 +69,7 @@ class ConsumerGroup(EpochGroup[ConsumerMember]):
         super().__init__(group_id)
         self.targets: dict[str, Target] = {}
         self.resolved: dict[str, ConsumerGroupRegularExpressionValue] = {}
-        """The topics that matched each regular expression when it was last resolved."""
+        """Maps each subscription regex to the topics that it matched when it was last evaluated."""
         self._owner_epochs: dict[uuid.UUID, dict[int, int]] = {}
         # Every heartbeat needs these values, so they are cached until the next record is replayed.
         self._state: ConsumerGroupState | None = None

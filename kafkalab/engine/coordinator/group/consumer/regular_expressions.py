@@ -65,7 +65,9 @@ class Resolution:
         self._spent_ms = 0.0
 
     def next_slice(self) -> bool:
-        """Match topic names for one time slice. Return False once all topics have been checked."""
+        """Match topic names against the regular expressions until the current time slice runs out. Return False once all topics have been
+        checked or the overall time limit is reached.
+        """
         started_ms = self._clock.now_ms()
         for topic in self._topics:
             for matches, found in self._matchers:

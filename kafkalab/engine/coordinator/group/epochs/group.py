@@ -82,7 +82,7 @@ class EpochGroup(ABC, Generic[MemberT]):
 
     @property
     def is_unused(self) -> bool:
-        """Whether the group has no members. Unlike classic groups, epoch-based groups never have pending members."""
+        """Whether the group has no members. There is no need to check for pending members, because only classic groups have them."""
         return not self.members
 
     def static_member(self, instance_id: str | None) -> MemberT | None:
@@ -154,7 +154,8 @@ class EpochGroup(ABC, Generic[MemberT]):
         if commit.generation > member.epoch:
             raise ApiError(stale)
         for partition in commit.partitions:
-            # The member may not have received its new epoch yet. Accept the old epoch for partitions that it already owned in that epoch.
+            # The member may not have received its new epoch yet. Accept a commit with an older epoch if the member already owned the
+            # partition in that epoch.
             since = self.owned_since(member, partition)
             if since is None or commit.generation < since:
                 raise ApiError(stale)

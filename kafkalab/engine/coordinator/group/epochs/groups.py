@@ -102,8 +102,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
             del self.by_id[group_id]
 
     def _apply_late_tombstone(self, group_id: str, key: RecordKey) -> None:
-        """Apply a group tombstone that was committed late. When the delete request timed out, the group was restored in memory. The
-        deletion has now succeeded after all, so the group must be removed again.
+        """Apply a group tombstone that was committed after the delete request timed out. The timeout caused the group to be restored in
+        memory, so the group must be removed again.
         """
         group = self.by_id.get(group_id)
         if group is not None and group.is_empty and key not in self._context.writes.pending_keys():
@@ -286,7 +286,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
 
     def _may_assign(self, group: GroupT) -> bool:
         """Whether enough time has passed since the last target assignment to compute a new one."""
-        # The age of the assignment can be negative if the previous coordinator's clock was ahead of this broker's clock.
+        # The assignment's timestamp can be in the future if the previous coordinator's clock was ahead of this broker's clock.
         age_ms = self._clock.wall_ms() - group.assignment_timestamp
         return not 0 <= age_ms < self._setting(group.group_id, self.assignment_interval)
 

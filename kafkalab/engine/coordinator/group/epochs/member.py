@@ -17,7 +17,7 @@ STATIC_LEFT: Final = -2
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EpochMember(ABC):
-    """The base class for immutable members of epoch-based groups."""
+    """The base class for members of consumer, share and streams groups. Instances are immutable."""
 
     member_id: str
     instance_id: str | None = None

@@ -84,7 +84,7 @@ class GroupSetting(Enum):
     STREAMS_TAGS = ("streams.rack.aware.assignment.tags", "group.streams.rack.aware.assignment.tags", "", "")
 
     def list_for(self, group_id: str, config: BrokerConfig, image: MetadataImage) -> tuple[str, ...]:
-        """Return a group's effective value for this list config."""
+        """Return a group's effective value for this list-valued config."""
         own = image.config(CONFIG_GROUP, group_id).get(self.value[0])
         return config.get_list(self.value[1]) if own is None else tuple(filter(None, map(str.strip, own.split(","))))
 

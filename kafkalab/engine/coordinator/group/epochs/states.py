@@ -49,7 +49,7 @@ class MemberState(IntEnum):
 
     @classmethod
     def of(cls, value: int) -> MemberState:
-        """Return the state for a stored code."""
+        """Return the member state that corresponds to a stored numeric code."""
         return cls(value) if value in _KNOWN else cls.UNKNOWN
 
 

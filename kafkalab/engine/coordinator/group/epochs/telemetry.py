@@ -47,7 +47,7 @@ class EpochGroupTelemetry(ABC, Generic[GroupT, MemberT]):
         shared.others.append(self)
 
     def touch(self, group: GroupT) -> None:
-        """Schedule a telemetry snapshot of the group. Use this for changes that do not write a record."""
+        """Schedule a telemetry snapshot of the group. Call this when the group changes but no record is written."""
         self._shared.touch_group(group.group_id)
 
     def changed(self, group: GroupT, before: StrEnum, cause: str) -> None:

@@ -14,8 +14,8 @@ class GroupTopics:
     def __init__(self) -> None:
         self.image = MetadataImage()
         self.last_created_offset = -1
-        """The metadata offset at which a topic creation was last detected. Any regular expression that was resolved before this offset must
-        be resolved again.
+        """The metadata offset at which a new topic was last detected. Any regular expression that was resolved before this offset must be
+        resolved again.
         """
         self._hashes: dict[str, int] = {}
 

@@ -36,7 +36,7 @@ SHARE_GROUP_KEYS: Final = (
     ShareGroupStatePartitionMetadataKey,
     ShareGroupMetadataKey,
 )
-"""The record keys, in the order in which Apache Kafka requires their tombstones to be written."""
+"""The record key types, in the order in which Apache Kafka expects their tombstones."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

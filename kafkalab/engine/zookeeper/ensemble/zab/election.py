@@ -1,8 +1,8 @@
 """ZooKeeper's fast leader election. Each server votes for the candidate with the most recent transaction history. Ties go to the highest
 server id.
 
-Safety is guaranteed by the epoch handling in :mod:`.leader`, so the election only has to find a good candidate quickly. For that reason, a
-server simply follows any peer that claims to be the leader. Apache ZooKeeper would first confirm the claim with the other servers.
+The election only has to find a good candidate quickly, because the epoch handling in :mod:`.leader` guarantees safety. A server therefore
+follows any peer that claims to be the leader. Apache ZooKeeper would first confirm the claim with the other servers.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from kafkalab.engine.zookeeper.ensemble.zab.member import ZabMember, ZabRole
 from kafkalab.engine.zookeeper.ensemble.zab.packets import PacketKind, QuorumPacket
 
 FINALIZE_WAIT_MS: Final = 100.0
-"""How long to wait for a better vote after a majority agrees on a candidate. Apache ZooKeeper waits 200 ms."""
+"""After a majority agrees on a candidate, how long to wait in case a vote for a better candidate arrives. Apache ZooKeeper waits 200 ms."""
 
 
 class ZabVote(NamedTuple):

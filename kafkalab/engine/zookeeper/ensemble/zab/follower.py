@@ -124,9 +124,8 @@ class ZabFollower(ZabRole):
                 self._leave(translatable("leader {leader} sent a corrupt proposal"))
                 return
             for proposal in proposals:
-                # If this server submitted the transaction, the proposal belongs to this server's oldest pending request. It cannot belong
-                # to a request from an earlier connection to the leader, because those requests were proposed before this follower resumed
-                # serving clients.
+                # If this server submitted the transaction, match the proposal to the oldest pending request. Requests from an earlier
+                # connection to the leader cannot cause a mismatch, because they were proposed before this follower resumed serving clients.
                 if proposal.server_id == member.node_id and self._origins:
                     self._history.origins[proposal.zxid] = self._origins.popleft()
             self._history.append(proposals)
