@@ -180,7 +180,7 @@ def test_a_topic_that_a_typing_error_has_created(lab: Lab, patients: Patients) -
         producer.list_topics(name, WAIT_S)
     finding = patients.found("topic-by-typo")
     assert (finding.client_id, finding.topic, finding.is_warning) == ("clerk", "invocies", True)
-    assert "Topic invoices already existed" in finding.text and len(lab.findings(kind="topic-by-typo")) == 1
+    assert "similar name, invoices, already existed" in finding.text and len(lab.findings(kind="topic-by-typo")) == 1
 
 
 def test_timestamps_in_seconds(lab: Lab, topic: str) -> None:

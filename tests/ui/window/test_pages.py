@@ -354,7 +354,7 @@ def test_a_long_group_name_leaves_room_for_the_rest(window: MainWindow, model: C
     assert window.strip.newest.whole_text() == f"{short} is stable"
     group = model.groups["billing"]
     group.group_id = name
-    assert unread_words([group], dict.fromkeys(group.partitions, 2**62)) == f"have not been read by {short} yet."
+    assert unread_words([group], dict.fromkeys(group.partitions, 2**62)) == f"Some of these records have not been read by {short} yet."
 
 
 def test_a_failure_names_its_action_once() -> None:

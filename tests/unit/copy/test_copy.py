@@ -441,7 +441,7 @@ def test_a_target_that_forbids_config_changes_replaces_timestamps_only_on_reques
         (problem,) = pair.copy("locked").problems
         assert "--drop-config message.timestamp.type" in problem and pair.numbers("locked") == []
         report = pair.copy("locked", drop_config=["message.timestamp.type"])
-    assert not report.problems and "does not allow changing message.timestamp.after.max.ms" in report.notes[0]
+    assert not report.problems and "message.timestamp.after.max.ms could not be changed" in report.notes[0]
     assert report.differences == ["locked-0: the target replaced the timestamps (LogAppendTime)."]
 
 
@@ -466,7 +466,7 @@ def test_a_policy_is_satisfied_by_skipping_inherited_configs_and_by_options(pair
     assert result.exit_code == 1 and "POLICY_VIOLATION" in result.stdout and "--drop-config" in result.stdout
     flags += ["--config", "segment.bytes=60000000", "--drop-config", "segment.*"]
     result = run(pair, *flags, "--records")
-    assert result.exit_code == 1 and "retention.ms=3600000 would delete copied records" in result.stdout
+    assert result.exit_code == 1 and "retention.ms=3600000, which would delete copied records" in result.stdout
     assert run(pair, *flags, "--records", "--drop-config", "retention.ms", "--dry-run").exit_code == 0
     result = run(pair, *flags)
     assert result.exit_code == 0 and "inherited config retention.ms=720000000 is skipped" in result.stdout

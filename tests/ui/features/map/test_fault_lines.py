@@ -104,7 +104,7 @@ def test_cuts_and_heals_are_marked_in_the_failover_view(qtbot: QtBot) -> None:
     view.resize(927, 605)
     view.grab()
     names = {region.name for region in view.regions if region.name}
-    assert {"controller 102 isolated", "controller 102 healed"} <= names
+    assert {"controller 102 isolated", "links to controller 102 healed"} <= names
     gap = next(band for band in model.failover.quorum if band.is_gap)
     assert gap.end_ms - gap.start_ms == pytest.approx(2_100, abs=60)
 

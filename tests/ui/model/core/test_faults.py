@@ -86,7 +86,7 @@ def test_isolating_a_node_is_one_row_and_one_mark(model: ClusterModel, cluster: 
     cluster.heal()
     cluster.feed(model)
     assert model.timeline[-1].headline == "controller 102 reconnected to brokers 1, 2, 3 and controllers 101, 103"
-    assert model.failover.marks[-1].label == "controller 102 healed"
+    assert model.failover.marks[-1].label == "links to controller 102 healed"
     assert not model.faults
 
 

@@ -29,4 +29,4 @@ def test_the_outlook_follows_the_isr() -> None:
     outlook = write_outlook(partition, 2)
     assert outlook.answers[2].text == "yes: 2 in sync ≥ 2"
     assert outlook.note == "If one more replica is lost, acks=all fails with NOT_ENOUGH_REPLICAS (19)."
-    assert write_outlook(partition, 3).answers[2].text == "no: 2 in sync < 3"
+    assert write_outlook(partition, 3).answers[2].text == "no: 2 in sync, 3 required"

@@ -224,5 +224,5 @@ def test_how_a_leader_was_elected_and_where_replicas_move() -> None:
     assert said[2][1].startswith("an operator asked · unclean: records may be lost")
     assert said[3:] == [
         ("orders-0 is moving from node 1, node 2 to node 3", "it was asked for"),
-        ("orders-0 has moved: replicas {3}", "it was asked for"),
+        ("orders-0 was reassigned: replicas {3}", "it was asked for"),
     ]

@@ -90,7 +90,7 @@ class Broker:
         pytest.param(0, ".log", entry(0, 1) + entry(1) + entry(2), "format 1 at byte 0", id="inactive segment"),
         pytest.param(6, ".log", entry(6, 0, b""), "format 0 at byte 0", id="shorter than a header"),
         pytest.param(6, ".log", entry(6) + entry(7, 1), f"format 1 at byte {BATCH_BYTES}", id="after format 2"),
-        pytest.param(6, ".log", entry(6) + entry(7, 3) + entry(8, 3), "unknown message format 3", id="future format"),
+        pytest.param(6, ".log", entry(6) + entry(7, 3) + entry(8, 3), r"unknown message format \(3\)", id="future format"),
         pytest.param(0, ".log.swap", entry(0, 1), "format 1", id="old swap file"),
         pytest.param(0, ".log.swap", entry(0) + entry(5)[:-1] + b"x", "no valid batch", id="corrupt swap file"),
     ],
