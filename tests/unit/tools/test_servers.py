@@ -9,16 +9,16 @@ import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
-from random import SystemRandom
 
 import pytest
 
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE
-from kafkalab.lab.plan.ports import accepts_connections, free_ports
+from kafkalab.lab.plan.ports import accepts_connections
 from kafkalab.tools.run_class import CLASSES
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration, running_nodes
 from kafkalab.tools.table import TOOLS
 from kafkalab.version import __version__
+from tests.support.apache.apache_kafka import free_port
 from tests.support.apache.apache_tools import MAIN_CLASSES
 from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.clients.program import Program
@@ -43,7 +43,7 @@ def registry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
 
 @pytest.fixture
 def ports() -> Iterator[int]:
-    return free_ports("localhost", (), (), SystemRandom())
+    return iter(free_port, None)
 
 
 def node_file(node_id: int, roles: str, listeners: str, *lines: str, quorum: str = "CONTROLLER") -> str:

@@ -5,16 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
-from random import SystemRandom
 
 import pytest
 
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.plan.ports import free_ports
 from kafkalab.lab.standalone.zookeeper import single_zookeeper_spec
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration
 from kafkalab.tools.table import tool_of_program
+from tests.support.apache.apache_kafka import free_port
 from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.clients.program import Program
 from tests.support.waiting import WAIT_S, wait_for
@@ -34,7 +33,7 @@ def _own_registry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[N
 
 @pytest.fixture
 def ports() -> Iterator[int]:
-    return free_ports("localhost", (), (), SystemRandom())
+    return iter(free_port, None)
 
 
 @pytest.fixture
