@@ -188,7 +188,10 @@ def test_a_producer_over_its_quota_is_throttled(lab: Lab, patients: Patients, to
     wait_for(throttled, "a throttle")
     producer.purge()
     (finding,) = lab.findings(kind="throttled")
-    assert (finding.client_id, finding.setting) == ("greedy", "producer_byte_rate") and "throttled greedy for up to" in finding.text
+    assert (finding.client_id, finding.setting) == (
+        "greedy",
+        "producer_byte_rate",
+    ) and "throttled greedy. The longest delay was" in finding.text
 
 
 def test_acks_all_with_min_insync_replicas_1(topic: str) -> None:

@@ -52,7 +52,7 @@ def test_a_producer_for_each_record_is_recognised_under_its_numbered_ids(
     asyncio.run(write())
     if records == 1:
         finding = patients.found("producer-per-record", lambda candidate: candidate.is_warning)
-        assert finding.text.startswith("aiokafka opened and closed 12 connections") and finding.topic == topic
+        assert finding.text.startswith("aiokafka closed 12 connections") and finding.topic == topic
     assert len(lab.findings()) == (records == 1)
 
 

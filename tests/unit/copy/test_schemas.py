@@ -136,7 +136,7 @@ def test_a_differently_formatted_schema_is_not_a_conflict(source, target, plan):
     source.write("same", schema_id.to_bytes(5) + b'""', (7).to_bytes(5))
     planned = plan("same")
     assert (planned.schemas, planned.problems) == ([], [])
-    assert planned.differences[0].endswith("(such as 7)")
+    assert planned.differences[0].endswith("(such as 7) that are not in the source registry.")
 
 
 def test_integers_are_not_mistaken_for_schema_ids(source, target, plan):

@@ -105,7 +105,7 @@ def test_acls_are_added_and_removed_and_the_card_shows_throttling(live: LiveWind
     clients = live.context.cluster.clients
     live.wait(lambda: any(client.exceeded_quota for client in clients.values()))
     tip = client_tip(live.context.cluster, next(key for key, client in clients.items() if client.exceeded_quota))
-    assert all(part in tip for part in ("User:alice", "per node, set for user=alice", "latest quota: producer_byte_rate"))
+    assert all(part in tip for part in ("User:alice", "per node, set for user=alice", "last quota exceeded: producer_byte_rate"))
 
 
 @pytest.mark.parametrize("name", ["*", "", "a\nb", "x" * 300])

@@ -276,7 +276,9 @@ def test_redpanda_seeds_form_one_cluster_with_a_registry() -> None:
     assert {node.node_id: node.ports for node in options.nodes} == {0: {"PLAINTEXT": 7000}, 5: {"PLAINTEXT": 7001}}
     assert (options.schema_registry_port, options.kafka_version) == (7082, None)
     warnings = " ".join(report.warnings)
-    assert "KafkaLab replaces Redpanda with a Kafka broker for service a" in warnings and "setup is not run" in warnings
+    assert (
+        "KafkaLab replaces Redpanda with a Kafka broker for service a" in warnings and "not run the container command for setup" in warnings
+    )
 
 
 def test_apicurio_is_the_registry_unless_there_is_another() -> None:
