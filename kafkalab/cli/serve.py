@@ -193,5 +193,8 @@ def _print(line: str) -> None:
 
 
 def _say(text: str) -> None:
+    # If stderr is a pipe, earlier log lines may still be queued for a background thread.
+    for handler in logging.root.handlers:
+        handler.flush()
     sys.stderr.write(text + "\n")
     sys.stderr.flush()
