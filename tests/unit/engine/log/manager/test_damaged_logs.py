@@ -4,6 +4,7 @@ the only data that is not backed up.
 
 from __future__ import annotations
 
+import re
 import struct
 import uuid
 import zlib
@@ -90,7 +91,7 @@ class Broker:
         pytest.param(0, ".log", entry(0, 1) + entry(1) + entry(2), "format 1 at byte 0", id="inactive segment"),
         pytest.param(6, ".log", entry(6, 0, b""), "format 0 at byte 0", id="shorter than a header"),
         pytest.param(6, ".log", entry(6) + entry(7, 1), f"format 1 at byte {BATCH_BYTES}", id="after format 2"),
-        pytest.param(6, ".log", entry(6) + entry(7, 3) + entry(8, 3), r"unknown message format \(3\)", id="future format"),
+        pytest.param(6, ".log", entry(6) + entry(7, 3) + entry(8, 3), "unknown message format (3)", id="future format"),
         pytest.param(0, ".log.swap", entry(0, 1), "format 1", id="old swap file"),
         pytest.param(0, ".log.swap", entry(0) + entry(5)[:-1] + b"x", "no valid batch", id="corrupt swap file"),
     ],
@@ -102,7 +103,7 @@ def test_an_unreadable_log_stays_offline_and_unchanged_until_its_topic_is_delete
     broker.segment(offset, suffix).write_bytes(content)
     before = broker.files()
     with broker.running() as manager:
-        with pytest.raises(UnreadableLog, match=reason):
+        with pytest.raises(UnreadableLog, match=re.escape(reason)):
             manager.get_or_create(ORDERS, TOPIC_ID, LogConfig())
         assert broker.files() == before
         assert [(log.topic_partition, log.log_end_offset) for log in manager.logs()] == [(OTHER, 9)]
