@@ -37,9 +37,7 @@ class StopRequest(StrEnum):
 
     KILL = "kill"
     WITH_QUORUM = "stop-with-quorum"
-    """Stop as part of a shutdown of the whole quorum. The other controllers are stopping too, so a controlled shutdown request may never
-    receive a response.
-    """
+    """The whole quorum is shutting down, so the node's controlled shutdown request may never receive a response."""
     IN_ORDER = "stop"
 
 

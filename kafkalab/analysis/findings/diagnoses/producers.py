@@ -44,8 +44,7 @@ class ProducerPerRecord(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        # For each connection that has produced exactly one record, the topic and the request id. The value is None if the connection has
-        # produced more.
+        # Maps each connection to the topic and request id of its only record, or to None if it has produced several records.
         self._only: Recent[ConnectionId, tuple[str, RequestId] | None] = Recent()
         self._last_closed: Recent[tuple[Client, str], tuple[int, float]] = Recent()  # node id and monotonic close time
         self._bursts = Bursts()

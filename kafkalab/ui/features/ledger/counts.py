@@ -52,7 +52,7 @@ class CountTile(QPushButton):
 class CountsRow(StageView):
     """Shows the ledger's record counts for the topic, client or group on the current page."""
 
-    chosen = Signal(str)  # emits the category of the record count that was clicked
+    chosen = Signal(str)  # emits the clicked category, such as "lost"
 
     PARTS = (Part.LEDGER, Part.LAG)
 

@@ -259,7 +259,7 @@ class Partition:
 
     @property
     def is_leaderless(self) -> bool:
-        """Whether no broker can accept writes for this partition."""
+        """Whether the partition is unavailable for writes because no broker is serving as its leader."""
         return self.serving_leader < 0
 
     @property

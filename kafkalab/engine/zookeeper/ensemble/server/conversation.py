@@ -28,9 +28,7 @@ IDENTITY_BYTES_MAX: Final = 16_384
 transaction.
 """
 _WATCH_KINDS: Final = {1: (True,), 2: (False,), 3: (True, False)}
-"""Maps each watcher type in a removeWatches request to the watches that it removes. True stands for child watches, and False for data
-watches.
-"""
+"""Maps each watcher type in a removeWatches request to the kinds of watch to remove (True = child watch, False = data watch)."""
 
 
 class ClientChannel(Protocol):
