@@ -50,6 +50,7 @@ from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import LinkLabel
 from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.row_table import RowTable
+from kafkalab.ui.widgets.windows import visible_windows
 
 WIDTH_MIN, HEIGHT_MIN = 820, 520
 SLOW_MS: Final = 120
@@ -242,7 +243,7 @@ class MainWindow(QMainWindow):
 
     def _is_fully_minimized(self) -> bool:
         """Whether the window is minimized and none of its dialogs or floating docks are visible."""
-        return self.isMinimized() and not any(child.parent() is not None and child.isVisible() for child in QApplication.topLevelWidgets())
+        return self.isMinimized() and not any(child.parent() is not None for child in visible_windows())
 
     def changeEvent(self, event: QEvent) -> None:
         """Bring all views up to date when a minimized window is restored."""

@@ -43,6 +43,7 @@ from kafkalab.ui.shell.parts.stage import CLUSTER, GROUP, TOPIC
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.widgets.painted_view import PaintedView
+from kafkalab.ui.widgets.windows import visible_windows
 from tests.support.clients.raw_client import RawClient
 from tests.support.window.live_window import LiveWindow, open_window
 from tests.support.window.schema_samples import register_versions, show_subject
@@ -161,8 +162,8 @@ class Reader:
                 QApplication.sendEvent(widget, QHelpEvent(QEvent.Type.ToolTip, QPoint(x, y), widget.mapToGlobal(QPoint(x, y))))
                 if QToolTip.text() and f"tooltip {QToolTip.text()}" not in self.texts:
                     self.texts.add(f"tooltip {QToolTip.text()}")
-                    for tip in QApplication.topLevelWidgets():
-                        if isinstance(tip, QLabel) and tip.isVisible():
+                    for tip in visible_windows():
+                        if isinstance(tip, QLabel):
                             self._read_label(tip, has_lines=True)
 
 

@@ -14,6 +14,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.style import CHOICES
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.row_table import RowTable
+from kafkalab.ui.widgets.windows import visible_windows
 
 
 def add_window_actions(context: WindowContext) -> None:
@@ -162,6 +163,6 @@ def _show_preferences(context: WindowContext, *, shortcuts: bool = False) -> Non
 def _close_main_windows() -> None:
     # Close each window individually. QApplication.closeAllWindows would stop at the first window, because a main window ignores the close
     # event until its cluster has stopped.
-    for window in QApplication.topLevelWidgets():
-        if isinstance(window, QMainWindow) and window.isVisible():
+    for window in visible_windows():
+        if isinstance(window, QMainWindow):
             window.close()

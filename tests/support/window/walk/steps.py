@@ -24,6 +24,7 @@ from PySide6.QtWidgets import (
 
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.widgets.windows import visible_windows
 from tests.support.window.walk.limits import may_type, may_use
 
 TEXTS = (
@@ -48,7 +49,7 @@ def random_name(rng: Random) -> str:
 
 
 def open_dialogs() -> list[QWidget]:
-    return [dialog for dialog in QApplication.topLevelWidgets() if isinstance(dialog, QDialog) and dialog.isVisible()]
+    return [dialog for dialog in visible_windows() if isinstance(dialog, QDialog)]
 
 
 class StepChooser:
