@@ -136,7 +136,7 @@ def _claim_for_members(readers: Sequence[Connection], members: Sequence[Member],
     for reader in readers:
         if reader.reads_for != NO_GROUP:
             continue
-        neighbors = {other.reads_for for other in readers if other is not reader and other.node_id == reader.node_id}
+        neighbors = {other.reads_for for other in readers if other.node_id == reader.node_id and _overlap(reader, other)}
         owners = {
             member.group_id
             for member in members
@@ -165,10 +165,13 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
         # cannot belong to the group.
         vacant = _groups_without_reader(assigned, readers, now_ms)
         rivals = Counter(tp for reader in unknown for tp in reader.level.reads)
+        active = Counter(tp for reader in unknown if _is_fetching(reader, now_ms) for tp in reader.level.reads)
         found = False
         for connection in unknown:
             wanted = {group_id for tp in connection.level.reads for group_id in vacant.get(tp, ())}
-            if len(wanted) == 1 and all(rivals[tp] == 1 for tp in connection.level.reads if vacant.get(tp)):
+            # After a failover, the idle connection to the old leader still lists the partition. Prefer the connection that is fetching.
+            candidates = active if _is_fetching(connection, now_ms) else rivals
+            if len(wanted) == 1 and all(candidates[tp] == 1 for tp in connection.level.reads if vacant.get(tp)):
                 (connection.reads_for,) = wanted
                 found = True
             elif not wanted and now_ms >= max(settled_ms, connection.reads_since_ms + SETTLED_AFTER_MS):
@@ -186,6 +189,10 @@ def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], 
     return [
         (reader, (known[reader.key],) if reader.key in known else _possible_groups(reader, assigned, vacant, rivals)) for reader in readers
     ]
+
+
+def _is_fetching(reader: Connection, now_ms: float) -> bool:
+    return now_ms - reader.fetched_at_ms < READ_IDLE_MS
 
 
 def _possible_groups(
@@ -210,7 +217,7 @@ def _groups_without_reader(
     """For each partition, return the groups that have it assigned but have no connection that is known to be fetching it."""
     vacant = dict(assigned)
     for reader in readers:
-        if reader.reads_for and now_ms - reader.fetched_at_ms < READ_IDLE_MS:
+        if reader.reads_for and _is_fetching(reader, now_ms):
             for tp in vacant.keys() & reader.level.reads:
                 vacant[tp] = vacant[tp] - {reader.reads_for}
     return vacant
@@ -246,6 +253,11 @@ def _together(at_node: Sequence[Connection]) -> int:
     if len(at_node) == 1:
         return 1
     return max(sum(connection is latest or _was_used_concurrently(connection, latest) for connection in at_node) for latest in at_node)
+
+
+def _overlap(first: Connection, second: Connection) -> bool:
+    """Whether two different connections to one node were in use at the same time."""
+    return _was_used_concurrently(first, second) or _was_used_concurrently(second, first)
 
 
 def _was_used_concurrently(connection: Connection, latest: Connection) -> bool:

@@ -74,11 +74,12 @@ class Told:
             member_id=f"{group_id}-{name}", instance_id=None, client_id=client_id, client_host="127.0.0.1", assignment=assignment
         )
 
-    def pass_time(self, span_ms: float) -> None:
-        """Advance the clock while keeping every connection active."""
+    def pass_time(self, span_ms: float, idle: lv.ConnectionKey | None = None) -> None:
+        """Advance the clock while keeping every connection except ``idle`` active."""
         self.now_ms += span_ms
         for connection in self.clients.connections.values():
-            connection.reported_at_ms = connection.fetched_at_ms = self.now_ms
+            if connection.key != idle:
+                connection.reported_at_ms = connection.fetched_at_ms = self.now_ms
         self.clients.sample(span_ms, self.now_ms, ChangeSet())
         self.settle()
 
@@ -185,6 +186,19 @@ def test_a_member_that_fetches_from_the_old_and_the_new_leader_is_one_client(tol
     for _ in range(3):
         told.pass_time(6_000)
     assert told.cards() == {"billing (1 member)": [(1, 1), (2, 1)]}
+
+
+@pytest.mark.parametrize("is_assigned_first", [True, False])
+@pytest.mark.parametrize("new_node", [1, 2])
+def test_an_abandoned_connection_is_not_shown_as_another_consumer(told, new_node, is_assigned_first):
+    told.tell(3, 1, "rdkafka", group_id="billing", member_id="billing-a")
+    told.form("billing", a="rdkafka orders-0" if is_assigned_first else "rdkafka")
+    told.tell(1, 1, "rdkafka", reads=(("orders", 0),))
+    told.tell(new_node, 2, "rdkafka", reads=(("orders", 0),))
+    told.form("billing", a="rdkafka orders-0")
+    for _ in range(3):
+        told.pass_time(6_000, idle=lv.ConnectionKey(1, 1))
+    assert told.cards() == {"billing (1 member)": [(1, 1), (new_node, 2), (3, 1)]}
 
 
 def test_a_reader_joins_its_group_when_the_assignment_is_reported_late(told: Told) -> None:
