@@ -22,7 +22,7 @@ from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
-    """Add the cluster page and its Map tab. The tab's key must remain "main", because it is stored in settings files."""
+    """Add the cluster page and its Nodes tab. The tab's key must remain "main", because it is stored in settings files."""
     cluster = context.cluster
     offers = Offers(context)
     offers.changed.connect(context.stage.refresh_requested)
