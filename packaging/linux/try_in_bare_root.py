@@ -25,6 +25,8 @@ import make_installers
 import try_program
 from trial import STEP_TIMEOUT_S, Screen, done, require, until
 
+from kafkalab.version import __version__
+
 TOOLS: Final = {"mmdebstrap": "mmdebstrap", "Xvfb": "xvfb"}
 ROOT: Final = bundle.BUILD / "bare-root"
 RELEASE: Final = "bookworm"
@@ -119,9 +121,9 @@ def compare_starts(program: Path) -> None:
 
 def main() -> None:
     """Run all steps."""
-    require(any(make_installers.DIST.glob("*.deb")), "the Linux packages have not been built: run make installers ARGS=linux")
-    (archive,) = make_installers.DIST.glob("*-linux-*.tar.gz")
-    (package,) = make_installers.DIST.glob("*.deb")
+    archive = make_installers.DIST / f"KafkaLab-{__version__}-linux-x64.tar.gz"
+    package = make_installers.DIST / f"kafkalab_{__version__}_amd64.deb"
+    require(archive.exists() and package.exists(), "the Linux packages have not been built: run make installers ARGS=linux")
     make_installers.install_tools(TOOLS)
     shutil.rmtree(ROOT, ignore_errors=True)
     bundle.run("mmdebstrap", "--quiet", "--variant=minbase", RELEASE, ROOT)
