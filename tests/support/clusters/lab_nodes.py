@@ -63,6 +63,8 @@ class LabNodes:
             voters=voters,
             bootstrap_servers=tuple(bootstrap_servers),
             config=self._config,
+            # Under Wine, a process lookup can block all nodes for long enough to trigger an election.
+            identify_processes=False,
         )
         if role == "controller" and VERSION < "4.4" and not self.data_dir(node_id).exists():
             # The default feature levels would exclude nodes of an earlier release.
