@@ -1,4 +1,4 @@
-"""Tests that every module path in release 3f05bf45 can still be imported."""
+"""Tests that every released module path can still be imported."""
 
 import importlib
 import subprocess

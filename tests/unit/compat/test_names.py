@@ -30,8 +30,8 @@ def test_every_released_name_exists():
         except (ImportError, AttributeError):
             missing.append(name)
             continue
-        available = {*dir(found), *getattr(found, "__annotations__", ())}
-        missing += [f"{name}.{member}" for member in members if member not in available]
+        fields = getattr(found, "__annotations__", ())
+        missing += [f"{name}.{member}" for member in members if member not in fields and not hasattr(found, member)]
     assert missing == []
 
 

@@ -5,16 +5,15 @@ silently lose data.
 from pathlib import Path
 
 import msgspec
+import pytest
 
 from kafkalab.analysis.recording.blocks import BlockKind
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.frames import encode_frame
 from tests.unit.analysis.recording.samples import blocks_of
 
-RELEASED = Path(__file__).with_name("all-classes-3f05bf45.kafkalab")
-"""A recording with a single frame that contains a sample of every event and gauge. The file name identifies the commit that generated the
-file.
-"""
+RELEASED = sorted(Path(__file__).parent.glob("all-classes-*.kafkalab"))
+"""One recording per release, with a single frame that contains a sample of every event and gauge."""
 
 
 def assert_contains(current, stored, where):
@@ -31,10 +30,11 @@ def assert_contains(current, stored, where):
         assert current == stored, where
 
 
-def test_every_class_and_field_of_a_released_recording_is_read():
-    (block,) = (block for block in blocks_of(RELEASED) if block.kind == BlockKind.FRAMES)
+@pytest.mark.parametrize("path", RELEASED, ids=lambda path: path.stem)
+def test_every_class_and_field_of_a_released_recording_is_read(path):
+    (block,) = (block for block in blocks_of(path) if block.kind == BlockKind.FRAMES)
     ((_, _, stored_events, stored_levels),) = msgspec.msgpack.decode(block.unpack())
-    (frame,) = open_recording(RELEASED).frames()
+    (frame,) = open_recording(path).frames()
     _, _, events, levels = msgspec.msgpack.decode(encode_frame(frame))
     assert stored_events and stored_levels
     assert_contains(dict(events), dict(stored_events), "events")

@@ -1,0 +1,71 @@
+"""Adds the current modules, names and telemetry classes to the data of the compatibility tests.
+
+Run ``python -m tests.support.record_release`` once for each release. Existing entries are never removed.
+"""
+
+import importlib
+import pkgutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import kafkalab
+from kafkalab.analysis.recording.file import save_recording
+from tests.unit.analysis.recording.samples import frame_of_everything, recording_of
+
+UNIT_TESTS = Path(__file__).parents[1] / "unit"
+MODULES = UNIT_TESTS / "compat" / "released-modules.txt"
+NAMES = UNIT_TESTS / "compat" / "released-names.txt"
+RECORDING = UNIT_TESTS / "analysis" / "recording" / f"all-classes-{kafkalab.__version__}.kafkalab"
+
+
+def current_modules() -> list[str]:
+    found = pkgutil.walk_packages(kafkalab.__path__, "kafkalab.")
+    return ["kafkalab", *(module.name for module in found if module.name != "kafkalab.__main__")]
+
+
+def members_of(value: object) -> set[str]:
+    """Return a class's public members, except those from other libraries, which vary with the library's version."""
+    members = set()
+    for base in value.__mro__ if isinstance(value, type) else ():
+        if base.__module__.startswith("kafkalab"):
+            members.update(vars(base), base.__annotations__)
+    return {member for member in members if not member.startswith("_")}
+
+
+def public_names(path: str) -> Iterator[tuple[str, set[str]]]:
+    """Yield a module's public names. Members are included for the top-level API and the telemetry classes."""
+    module = importlib.import_module(path)
+    for name in getattr(module, "__all__", ()):
+        yield name, members_of(getattr(module, name)) if module is kafkalab else set()
+    if path.startswith("kafkalab.engine.telemetry."):
+        for name, value in vars(module).items():
+            if isinstance(value, type) and value.__module__ == path and not name.startswith("_"):
+                yield name, members_of(value)
+
+
+def add_names(modules: list[str]) -> None:
+    lines = NAMES.read_text(encoding="utf-8").splitlines()
+    comments = [line for line in lines if line.startswith("#")]
+    entries = [line.split() for line in lines if line not in comments]
+    released = {name: set(members) for name, *members in entries}
+    for module in modules:
+        for name, members in public_names(module):
+            released.setdefault(f"{module}:{name}", set()).update(members)
+    write_lines(NAMES, comments + [" ".join([name, *sorted(released[name])]) for name in sorted(released)])
+
+
+def write_lines(path: Path, lines: list[str]) -> None:
+    path.write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")
+
+
+def main() -> None:
+    if RECORDING.exists():
+        raise SystemExit(f"Version {kafkalab.__version__} is already recorded. Update kafkalab/version.py first.")
+    modules = current_modules()
+    write_lines(MODULES, sorted({*MODULES.read_text(encoding="utf-8").split(), *modules}))
+    add_names(modules)
+    save_recording(RECORDING, recording_of(frame_of_everything()))
+
+
+if __name__ == "__main__":
+    main()
