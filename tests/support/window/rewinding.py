@@ -17,6 +17,7 @@ from PySide6.QtCore import QAbstractItemModel, QCoreApplication, QEvent, QModelI
 from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QHeaderView, QLabel, QWidget
 
 from kafkalab.ui.bridge.command_gateway import CommandGateway, Host
+from kafkalab.ui.features.clients.summary import SummaryPage
 from kafkalab.ui.itemmodels.roles import RemarkRole
 from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.main_window import MainWindow
@@ -106,11 +107,12 @@ class RewindJudge:
         """Return every tab that can be rewound. Requests load from the cluster in the background, and are tested separately."""
         cluster, stage = self.window.cluster, self.window.stage
         topic = next((topic_entry for topic_entry in cluster.sorted_topics if not topic_entry.internal and topic_entry.partitions), None)
+        application = max(cluster.applications.values(), key=lambda application: len(application.client_ids), default=None)
         things = {
             LinkKind.NODE: cluster.brokers[0].link,
             LinkKind.TOPIC: topic and topic.link,
             LinkKind.GROUP: next((group.link for group in cluster.groups.values()), None),
-            LinkKind.APPLICATION: next((application.link for application in cluster.applications.values()), None),
+            LinkKind.APPLICATION: application and application.link,
         }
         places: list[Place] = [(CLUSTER, "main", partition.link) for partition in (topic.sorted_partitions[:1] if topic else ())]
         for key, page in stage.pages.items():
@@ -124,6 +126,9 @@ class RewindJudge:
         window.show_link(link or Link.place(page))
         window.stage.show_page(page, tab)
         window.refresh()
+        # The selected client depends on the moments shown earlier, because the selection moves only when its row disappears.
+        for summary in filter(QWidget.isVisible, window.stage.findChildren(SummaryPage)):
+            summary.table.setCurrentIndex(summary.clients.index(0, 0))
         # New widgets are shown through a queued call. Each layout then requests an update of its parent layout.
         for kind in (QEvent.Type.MetaCall, QEvent.Type.LayoutRequest) * LAYOUT_ROUNDS:
             QCoreApplication.sendPostedEvents(None, kind.value)
