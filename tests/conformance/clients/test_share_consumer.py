@@ -80,6 +80,8 @@ def test_a_throttled_fetch_locks_no_records(lab: Lab) -> None:
     with RawClient(address) as client:
         member = joined(lab, client, "slow")
         run_at(address, "configs --alter --entity-type clients --entity-name raw-client --add-config consumer_byte_rate=5000")
+        describe = "configs --describe --entity-type clients --entity-name raw-client"
+        wait_for(lambda: "consumer_byte_rate" in run_at(address, describe).out, "the broker applies the quota")
         taken = []
         while not (response := member.fetch(max_records=1, max_wait=10_000)).throttle_time:
             taken += acquired(response)
