@@ -140,8 +140,11 @@ class QuorumController:
 
     # --- leadership ----------------------------------------------------------------------------
 
-    def became_leader(self, epoch: int) -> None:
-        """Called when this node becomes the quorum leader for ``epoch``. The image contains all previously committed records."""
+    def became_leader(self, epoch: int, since_ms: float | None = None) -> None:
+        """Called when this node becomes the quorum leader for ``epoch``. The image contains all previously committed records.
+
+        :param since_ms: when the node became the controller, if that was earlier. Telemetry from the most recent controller wins.
+        """
         assert not self.is_active, f"already active in epoch {self.epoch}"
         self.epoch = epoch
         # Broker sessions are not carried over from the previous controller, so every unfenced broker starts with a full session timeout.
@@ -150,14 +153,14 @@ class QuorumController:
             if not broker.fenced and not self.is_on_zookeeper:
                 self.sessions.touch(broker.broker_id, broker.broker_epoch)
         self._is_reporting = False
-        self._maybe_start_reporting()
+        self._maybe_start_reporting(since_ms)
         self.submit_internal("activation", self._plan_activation)
         self._periodic.start(writes_idle=not self.is_on_zookeeper)
 
-    def _maybe_start_reporting(self) -> None:
+    def _maybe_start_reporting(self, since_ms: float | None = None) -> None:
         if not self.awaits_metadata:
             self._is_reporting = True
-            self._telemetry.take_over(self.image)
+            self._telemetry.take_over(self.image, since_ms)
 
     def resigned(self) -> None:
         """Called when this node loses quorum leadership."""

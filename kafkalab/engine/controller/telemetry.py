@@ -78,9 +78,9 @@ class ControllerTelemetry:
             if len(self._gone) > GONE_KEPT_MAX:
                 self._gone.popitem(last=False)
 
-    def take_over(self, image: MetadataImage) -> None:
-        """Report all telemetry values again. Called when this controller becomes active."""
-        self._active_since_ms = self._clock.now_ms()
+    def take_over(self, image: MetadataImage, since_ms: float | None = None) -> None:
+        """Report all telemetry values again. Called when this controller becomes active. ``since_ms`` defaults to the current time."""
+        self._active_since_ms = self._clock.now_ms() if since_ms is None else since_ms
         # A new cluster has no feature levels until its first controller writes them.
         can_upgrade = METADATA_VERSION_FEATURE in image.features and not self._config.uses_zookeeper
         if can_upgrade and (higher := levels_to_raise(image.features)):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,11 +15,14 @@ from kazoo.client import KazooClient
 from kafkalab import Lab
 from kafkalab.engine.protocol.metadata_records import POST_MIGRATION
 from kafkalab.engine.telemetry.events import TopicCreated
+from kafkalab.engine.telemetry.migration import MigrationDriverKey
 from kafkalab.engine.telemetry.zookeeper import ControllerElectionStepped
+from kafkalab.engine.zookeeper.broker.election import ControllerElection
+from kafkalab.engine.zookeeper.migration.driver import MigrationDriver
 from kafkalab.lab.data_dir.stored_metadata import read_stored_metadata
 from kafkalab.lab.errors import HostError
 from tests.support.clients.our_tools import run_tool
-from tests.support.waiting import wait_for
+from tests.support.waiting import WAIT_S, wait_for
 
 SMALL: dict[str, Any] = {"brokers": 2, "controllers": 1, "zookeeper": 1}
 
@@ -175,3 +179,35 @@ def test_a_migration_reports_blockers_and_resumes(tmp_path: Path) -> None:
         lab.migrate_to_kraft("dual_write")
     with Lab(data_dir=tmp_path, **{**SMALL, "brokers": 1}) as lab, pytest.raises(HostError, match="so that it includes brokers 2"):
         lab.migrate_to_kraft()
+
+
+def test_a_controller_that_finishes_loading_after_the_takeover_does_not_block_the_migration(monkeypatch: pytest.MonkeyPatch) -> None:
+    activate, loaded = ControllerElection._activate, threading.Event()
+    publish, unfenced = MigrationDriver.publish, threading.Event()
+
+    def watch_brokers(driver: MigrationDriver, delta: Any, image: Any) -> None:
+        publish(driver, delta, image)
+        if any(image.alive_brokers()):
+            unfenced.set()
+
+    def activate_late(*arguments: Any) -> None:
+        loaded.set()
+        wait_for(lambda: lab.hub.levels()[MigrationDriverKey(101)].is_copied, "the takeover")
+        activate(*arguments)
+
+    monkeypatch.setattr(MigrationDriver, "publish", watch_brokers)
+    with Lab(**SMALL) as lab:
+        lab.stop(1)
+        wait_for(lambda: lab.describe().controller == 2, "broker 2 is the controller")
+        lab.migrate_to_kraft("controllers")
+        lab.migrate_to_kraft(one_step=True)
+        assert unfenced.wait(WAIT_S)
+        monkeypatch.setattr(ControllerElection, "_activate", activate_late)
+        # Let broker 1 win the election before the quorum takes over.
+        lab.pause(101)
+        lab.stop(2)
+        assert loaded.wait(WAIT_S)
+        lab.resume(101)
+        wait_for(lambda: lab.describe().controller == 101, "broker 1 resigns")
+        lab.migrate_to_kraft("dual_write")
+        assert len(lab.create_topic("after", 2).partitions) == 2

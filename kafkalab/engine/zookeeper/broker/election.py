@@ -103,6 +103,7 @@ class ControllerElection:
         self._pusher: BrokerPusher | None = None
         self._retry = Alarm(clock)
         self._retried_ms = -math.inf
+        self._read_sent_ms = 0.0
         self.controller_epoch = 0
         """The highest controller epoch that this broker has seen."""
         self.yields_to_quorum = False
@@ -165,6 +166,7 @@ class ControllerElection:
         if self._pusher is None:
             return
         look = self._latest_look = object()
+        self._read_sent_ms = self._clock.now_ms()
 
         def decide(controller: ZkReply) -> None:
             if look is self._latest_look and self._pusher is not None and controller.error != ZkCode.SESSION_EXPIRED:
@@ -252,9 +254,11 @@ class ControllerElection:
             self._set_controller(self._node_id)
             self._tell("won")
         self._outside.listen()
-        read_tree(self._client, paths.METADATA_ROOTS, partial(self._activate, term, epoch_version), is_quick=is_first)
+        # Date the term from the read that confirmed the election. A slow broker may finish loading only after its successor has taken over.
+        activate = partial(self._activate, term, epoch_version, self._read_sent_ms)
+        read_tree(self._client, paths.METADATA_ROOTS, activate, is_quick=is_first)
 
-    def _activate(self, term: object, epoch_version: int, tree: CopiedTree) -> None:
+    def _activate(self, term: object, epoch_version: int, since_ms: float, tree: CopiedTree) -> None:
         if term is not self._term:
             return
         epoch, live = self.controller_epoch, reader.registered_brokers(tree)
@@ -272,7 +276,7 @@ class ControllerElection:
             plan.on_committed = lambda _offset: None if self._pusher is None else self._pusher.became_leader(epoch)
             return plan
 
-        self.controller.became_leader(epoch)
+        self.controller.became_leader(epoch, since_ms)
         self.controller.submit_internal("take over", plan_takeover, writer.when_written)
         self._outside.start(writer)
 
