@@ -182,6 +182,8 @@ def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:
         progress.starts = 0
     if fact.is_commit and fact.offset > progress.reported_commit:
         client.instance.advanced_ms = fact.at_ms
+    if fact.is_commit and client is progress.client:
+        progress.commit_reports += 1
     progress.committed = progress.reported_commit = fact.offset
 
 

@@ -195,6 +195,8 @@ class Progress:
     """The committed offset according to the brokers' ledger reports. Fetches come from the same reports, so this value is never newer than
     the known fetches, whereas ``committed`` can be.
     """
+    commit_reports: int = 0
+    """The number of ledger reports so far that contained a commit by the client reading this partition."""
     ignores_commits: bool = False
     """Whether the consumer started reading at an offset below the group's committed offset."""
     is_transactional: bool = False

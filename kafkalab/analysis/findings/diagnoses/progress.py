@@ -5,17 +5,18 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from itertools import pairwise
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.deliveries import Inspection
-from kafkalab.analysis.applications.state import Application, Progress, Reading
+from kafkalab.analysis.applications.state import Application, GroupSession, Progress, Reading
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.diagnosis import listed, seconds
+from kafkalab.analysis.findings.diagnosis import FINDINGS_PER_KIND_MAX, listed, seconds
 from kafkalab.analysis.findings.outcome import AFTERMATH_MS, GROUP_FAILURES, REJECTIONS, OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.record.compression import Codec
+from kafkalab.engine.telemetry.findings import Finding
 
 PARTITIONS_INSPECTED_MAX: Final = 16
 _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zstandard"}
@@ -39,6 +40,19 @@ def _is_off_by_one(progress: Progress) -> bool:
     return progress.lag == 1 and progress.committed == progress.records_end - 1
 
 
+def _commit_reports(reading: Reading, session: GroupSession) -> int:
+    return sum(progress.commit_reports for progress in reading.partitions.values() if progress.session is session)
+
+
+class _Basis(NamedTuple):
+    """The state from which a finding about an ended group session was derived, and the earlier finding that it replaced."""
+
+    reading: Reading
+    session: GroupSession
+    commit_reports: int
+    replaced: Finding | None
+
+
 class _ProgressDiagnosis(OutcomeDiagnosis):
     """Base class for the checks that detect stuck consumers. Each check reports at most one partition per group and topic."""
 
@@ -46,6 +60,7 @@ class _ProgressDiagnosis(OutcomeDiagnosis):
         super().__init__(cluster)
         self._inspections: Recent[tuple[str, int, int, int], Inspection] = Recent()
         self._reported_ms: Recent[tuple[Client, str], float] = Recent()
+        self._bases: Recent[tuple[Client, str], _Basis] = Recent(FINDINGS_PER_KIND_MAX)
 
     def _inspect(self, reading: Reading, progress: Progress) -> Inspection:
         """Inspect the record at which the consumer would resume."""
@@ -67,6 +82,7 @@ class _ProgressDiagnosis(OutcomeDiagnosis):
     def _report(self, reading: Reading, progress: Progress, text: str, advice: str | None, *, is_warning: bool) -> None:
         client, subject = client_key(progress.client), _subject(reading)
         self._reported_ms[client, subject] = max(other.delivered_ms for other in reading.partitions.values())
+        self._keep_basis((client, subject), reading, progress.session)
         self.report(
             client,
             text,
@@ -78,6 +94,25 @@ class _ProgressDiagnosis(OutcomeDiagnosis):
             advice=advice,
             setting="" if advice else None,
         )
+
+    def _keep_basis(self, key: tuple[Client, str], reading: Reading, session: GroupSession | None) -> None:
+        earlier = self._bases.pop(key, None)
+        if session is not None and not session.is_active:
+            replaced = earlier.replaced if earlier is not None and earlier.session is session else self.findings.get(key)
+            self._bases[key] = _Basis(reading, session, _commit_reports(reading, session), replaced)
+
+    def _withdraw_outdated(self) -> None:
+        """Undo the reports that were made before a consumer's last commits were known, so that the consumer is examined again.
+
+        Commits come from the brokers' periodic ledger reports, which can arrive after the captured request that ended the session.
+        """
+        for key, basis in list(self._bases.items()):
+            if _commit_reports(basis.reading, basis.session) > basis.commit_reports:
+                del self._bases[key]
+                self._reported_ms.pop(key, None)
+                self.findings.pop(key, None)
+                if basis.replaced is not None:
+                    self.findings[key] = basis.replaced
 
     def _resolve(self, reading: Reading) -> None:
         for client in {client_key(progress.client) for progress in reading.partitions.values()} if self.findings else ():
@@ -167,6 +202,7 @@ class QuitsAfterBatch(_ProgressDiagnosis):
     WITHIN_MS: Final = 3_000
 
     def review(self) -> None:
+        self._withdraw_outdated()
         if self.cluster.calm_ms < AFTERMATH_MS:
             return
         for reading, partitions in self.group_readings():
@@ -217,6 +253,7 @@ class LagAtExit(_ProgressDiagnosis):
     """The usual auto-commit interval, plus a margin."""
 
     def review(self) -> None:
+        self._withdraw_outdated()
         for reading, partitions in self.group_readings():
             committed = [progress for progress in partitions if progress.committed >= 0]
             if not any(progress.lag for progress in committed):
@@ -301,6 +338,7 @@ class SameRecordsEachStart(_ProgressDiagnosis):
     """
 
     def review(self) -> None:
+        self._withdraw_outdated()
         for reading, partitions in self.group_readings():
             repeated = [progress for progress in partitions if self._is_repeated(progress)]
             if not repeated and all(progress.committed > progress.first_offset for progress in partitions):
