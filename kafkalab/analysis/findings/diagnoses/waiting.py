@@ -92,22 +92,22 @@ class UnknownTopic(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._groups: Recent[Client, str] = Recent()  # client -> group id
-        self._missing: Recent[tuple[Client, str], _MissingTopic] = Recent(200)
+        self._groups: Recent[tuple[Client, str], str] = Recent()  # keyed by client and instance
+        self._missing: Recent[tuple[Client, str, str], _MissingTopic] = Recent(200)  # keyed by client, instance and topic
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.groups:
-            self._groups[seen.client] = seen.row.groups[0]
+            self._groups[seen.client, seen.row.instance] = seen.row.groups[0]
         elif seen.row.api_key == ApiKey.METADATA and seen.row.error_code and seen.request is not None and seen.response is not None:
             for topic in seen.response.topics:
                 if topic.name and topic.error_code == Errors.UNKNOWN_TOPIC_OR_PARTITION:
                     missing = _MissingTopic(seen.at_ms, seen.request.allow_auto_topic_creation, seen.id)
-                    self._missing.setdefault((seen.client, topic.name), missing)
+                    self._missing.setdefault((seen.client, seen.row.instance, topic.name), missing)
 
     def review(self) -> None:
         connected = self.cluster.clients() if self._missing else set()
-        for (client, topic), missing in list(self._missing.items()):
-            group = self._groups.get(client)
+        for (client, instance, topic), missing in list(self._missing.items()):
+            group = self._groups.get((client, instance))
             # Skip members of streams groups, because their coordinator creates the internal topics and reports missing source topics.
             if topic in self.cluster.topics or any(member.protocol == "streams" for member in self.cluster.members.of_client(client, 0)):
                 self.resolve(client, topic)
@@ -116,7 +116,7 @@ class UnknownTopic(ClientDiagnosis):
                 text = joined((text.format(client=client, group=group, topic=topic), self.cluster.nearest_topic(topic)), " ")
                 self.report(client, text, subject=topic, group=group, topic=topic, proof=[missing.request])
             if topic in self.cluster.topics or client not in connected:
-                del self._missing[client, topic]
+                del self._missing[client, instance, topic]
 
 
 @dataclass(slots=True)

@@ -6,6 +6,7 @@ from kafkalab.analysis.findings.diagnoses.commits import AssignedTwice, CommitsE
 from kafkalab.analysis.findings.diagnoses.membership import MissedHeartbeats
 from kafkalab.analysis.findings.diagnoses.rejected import RejectedRequest
 from kafkalab.analysis.findings.diagnoses.unfinished import NeverFetched
+from kafkalab.analysis.findings.diagnoses.waiting import UnknownTopic
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.errors import Errors
@@ -127,3 +128,18 @@ def test_a_member_can_leave_over_a_new_connection():
     client.sessions[0].disconnect(connection, 2)
     send(diagnosis, leave(), connection=2, at_ms=3)
     assert [session.has_left for session in client.sessions] == [True]
+
+
+@pytest.mark.parametrize(("instances", "groups"), [(["41"], ["billing"]), (["42"], []), (["42", "41"], ["billing"])])
+def test_a_missing_topic_is_attributed_to_a_group_only_if_the_same_process_uses_that_group(instances, groups):
+    def in_process(row, instance):
+        row.origin = row.origin._replace(connection=row.connection._replace(application="kcat", instance=instance))
+        return row
+
+    diagnosis = UnknownTopic(ClusterMirror())
+    send(diagnosis, in_process(row_of((ApiKey.FIND_COORDINATOR, 2, {"key": "billing"}), {}), "41"))
+    request = (ApiKey.METADATA, 8, {"topics": [{"name": "nope"}], "allow_auto_topic_creation": False})
+    for instance in instances:
+        send(diagnosis, in_process(row_of(request, {"topics": [{"name": "nope", "error_code": 3}]}, error_code=3), instance))
+    diagnosis.review()
+    assert [finding.group for finding in diagnosis.findings.values()] == groups
