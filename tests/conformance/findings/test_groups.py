@@ -296,6 +296,16 @@ def test_a_member_that_leaves_without_a_commit(lab: Lab, patients: Patients, top
     ]
 
 
+def test_the_console_consumers_generated_group_is_not_expected_to_commit(lab: Lab, patients: Patients) -> None:
+    patients.write(3)
+    for group_id in ("console-consumer-4711", "console-consumer-of-billing"):
+        consumer = patients.consumer(group_id, group_id=group_id, enable_auto_commit=False)
+        take(consumer, 3)
+        patients.leave(consumer)
+    patients.found("never-commits")
+    assert [finding.group for finding in lab.findings(kind="never-commits")] == ["console-consumer-of-billing"]
+
+
 @pytest.mark.parametrize(("step", "kinds"), [(1, {"commits-each-record"}), (2, set())])
 def test_a_commit_for_each_record(patients: Patients, step: int, kinds: set[str]) -> None:
     patients.write(30 * step)

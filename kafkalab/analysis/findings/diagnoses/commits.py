@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import deque
 from dataclasses import dataclass
 from typing import Final, NamedTuple
@@ -21,13 +22,15 @@ from kafkalab.engine.telemetry.events import Event, GroupStateChanged, TopicDele
 from kafkalab.engine.telemetry.findings import RequestId, Severity
 
 _COMMITS: Final = apis_with(ApiRole.COMMIT)
+_CONSOLE_GROUP: Final = re.compile(r"console-consumer-\d+")
+"""The group that kafka-console-consumer.sh generates for a single run, in which it deliberately does not commit."""
 EVENT_EARLY_MS: Final = 1.0
 """The tolerance for comparing event times with request times. Event times are rounded down to whole milliseconds, and a consumer can leave
 its group within a millisecond of its last request.
 """
 
 
-class _SeenProduce(NamedTuple):
+class _FirstFetch(NamedTuple):
     at_ms: float
     topic: str
     request: RequestId
@@ -56,7 +59,7 @@ class NeverCommits(ClientDiagnosis):
         super().__init__(cluster)
         self._committing: Recent[str, None] = Recent()
         # Tracks when each client first received records, keyed by client and group.
-        self._sent: Recent[tuple[Client, str], _SeenProduce] = Recent(200)
+        self._sent: Recent[tuple[Client, str], _FirstFetch] = Recent(200)
 
     def on_request(self, seen: Seen) -> None:
         row = seen.row
@@ -68,11 +71,11 @@ class NeverCommits(ClientDiagnosis):
             for member in self.cluster.members.of_client(seen.client, seen.at_ms - EVENT_EARLY_MS):
                 # Assume that a Kafka Streams application commits its offsets, because Kafka Streams commits automatically every 30 s.
                 commits = member.group in self._committing or self.cluster.is_streams_application(member.group)
-                if not commits and (seen.client, member.group) not in self._sent:
+                if not commits and (seen.client, member.group) not in self._sent and not _CONSOLE_GROUP.fullmatch(member.group):
                     for part in seen.partitions:
                         if part.record_count and part.topic in member.topics:
                             instance = self.cluster.applications.client_of(seen).instance
-                            self._sent[seen.client, member.group] = _SeenProduce(seen.at_ms, part.topic, seen.id, instance)
+                            self._sent[seen.client, member.group] = _FirstFetch(seen.at_ms, part.topic, seen.id, instance)
 
     def review(self) -> None:
         for (client, group), sent in list(self._sent.items()):
