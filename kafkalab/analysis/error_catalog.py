@@ -82,6 +82,10 @@ _FENCED: Final = ErrorEntry(
     advice=translatable("A newer producer has the same transactional.id, or the transaction exceeded transaction.timeout.ms."),
     setting="transaction.timeout.ms",
 )
+_TOO_FEW_BROKERS: Final = ErrorEntry(
+    translatable("{coordinator_topic} cannot be created, because {factor_setting} is {factor} (registered brokers: {registered_brokers})"),
+    advice=translatable("Retrying does not help. Lower the internal topic's replication factor in the broker configs, or add brokers."),
+)
 _SESSION: Final = ErrorEntry(translatable("the fetch session was evicted from the broker's cache, or its epoch does not match"))
 
 CATALOG: Final = {
@@ -317,6 +321,8 @@ def is_transient(given: GivenError) -> bool:
 def _entry_of(given: GivenError) -> ErrorEntry:
     if RULE_NUMBER in dict(given.numbers):
         return _EMPTY
+    if given.error in ("COORDINATOR_NOT_AVAILABLE", "NOT_COORDINATOR") and "factor_setting" in dict(given.numbers):
+        return _TOO_FEW_BROKERS
     if given.error == "NOT_ENOUGH_REPLICAS":
         # Kafka also returns this code when a transaction cannot be verified. The catalog's explanation would be wrong in that case, so rely
         # on the broker's error message.

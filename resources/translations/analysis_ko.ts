@@ -373,6 +373,14 @@
       <translation>새 프로듀서가 같은 transactional.id를 쓰거나 트랜잭션이 transaction.timeout.ms를 넘겼습니다.</translation>
     </message>
     <message>
+      <source>{coordinator_topic} cannot be created, because {factor_setting} is {factor} (registered brokers: {registered_brokers})</source>
+      <translation>{factor_setting} 값이 {factor}이므로 {coordinator_topic} 토픽을 생성할 수 없음, 등록된 브로커 {registered_brokers}개</translation>
+    </message>
+    <message>
+      <source>Retrying does not help. Lower the internal topic's replication factor in the broker configs, or add brokers.</source>
+      <translation>재시도해도 해결되지 않습니다. 브로커 설정에서 내부 토픽의 복제 계수를 낮추거나 브로커를 추가하세요.</translation>
+    </message>
+    <message>
       <source>the fetch session was evicted from the broker's cache, or its epoch does not match</source>
       <translation>브로커의 페치 세션이 제거되었거나 에포크가 다름</translation>
     </message>
@@ -1433,12 +1441,20 @@
       <translation>비어 있지 않은 그룹의 오프셋은 멤버만 커밋할 수 있습니다. 파티션을 수동으로 할당한 컨슈머에는 별도의 {setting} 값을 지정하세요. 오프셋을 재설정하려면 먼저 멤버를 중지하세요.</translation>
     </message>
     <message>
+      <source>Restart the application. To avoid this error, create its topics before it starts.</source>
+      <translation>애플리케이션을 다시 시작하세요. 이 오류를 피하려면 애플리케이션을 시작하기 전에 토픽을 생성하세요.</translation>
+    </message>
+    <message>
       <source>{client} received {error} in response to {api} for {resources}.</source>
       <translation>{client}이(가) {resources}에 대한 {api} 요청에서 {error} 오류를 받았습니다.</translation>
     </message>
     <message>
       <source>{client} received {error} in response to {api}.</source>
       <translation>{client}이(가) {api} 요청에서 {error} 오류를 받았습니다.</translation>
+    </message>
+    <message>
+      <source>The topic exists now, but the client has not retried.</source>
+      <translation>지금은 토픽이 존재하지만 클라이언트가 재시도하지 않았습니다.</translation>
     </message>
     <message>
       <source>Reason: {reason}</source>

@@ -1073,6 +1073,10 @@
       <translation>게시된 포트</translation>
     </message>
     <message>
+      <source>The internal topic {topic} cannot be created: {cause}. Use --config to lower the replication factor.</source>
+      <translation>내부 토픽 {topic}을(를) 생성할 수 없습니다: {cause}. --config로 복제 계수를 낮추세요.</translation>
+    </message>
+    <message>
       <source>Services that are not started</source>
       <translation>기타 서비스</translation>
     </message>

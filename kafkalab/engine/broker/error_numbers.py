@@ -10,6 +10,7 @@ from typing import Any, Final
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.response_errors import FoundError
 from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.broker.topic_creation import REPLICATION_FACTOR_CONFIGS
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.protocol.apis import ApiKey
@@ -110,11 +111,19 @@ def _partition_request_details(ctx: RequestContext, name: str, found: FoundError
 def _coordinator_details(services: BrokerServices, topic: str, index: int) -> Numbers:
     registered = services.image.partition(topic, index)
     if registered is None:
-        return {"coordinator_topic_exists": 0, "coordinator_topic": topic, "brokers": sum(1 for _ in services.image.alive_brokers())}
+        return _missing_coordinator_topic(services, topic)
     numbers: Numbers = {"coordinator_partition": f"{topic}-{index}", "coordinator_isr": registered.isr}
     if awaited := _partition_details(services, topic, index).get("awaited"):
         numbers["coordinator_awaited"] = awaited
     return numbers | ({"coordinator": registered.leader} if registered.leader >= 0 else {})
+
+
+def _missing_coordinator_topic(services: BrokerServices, topic: str) -> Numbers:
+    setting = REPLICATION_FACTOR_CONFIGS[topic]
+    factor, brokers = services.config.get_int(setting), len(services.image.brokers)
+    if factor > brokers:
+        return {"coordinator_topic": topic, "factor_setting": setting, "factor": factor, "registered_brokers": brokers}
+    return {"coordinator_topic_exists": 0, "coordinator_topic": topic, "brokers": sum(1 for _ in services.image.alive_brokers())}
 
 
 def _group_details(services: BrokerServices, group_id: str, request: Any) -> Numbers:

@@ -29,11 +29,19 @@ TIMEOUT_MS: Final = 30_000.0
 FAILURES_KEPT_MAX: Final = 1_000
 """The maximum number of topics for which the last creation error is remembered."""
 _REPLICATION_FACTOR: Final = "default.replication.factor"
-_REPLICATION_FACTORS: Final = {
+REPLICATION_FACTOR_CONFIGS: Final = {
     OFFSETS_TOPIC: "offsets.topic.replication.factor",
     TRANSACTIONS_TOPIC: "transaction.state.log.replication.factor",
     SHARE_GROUP_STATE_TOPIC: "share.coordinator.state.topic.replication.factor",
 }
+"""The broker config that sets the replication factor of each internal topic."""
+
+
+def too_few_brokers(setting: str, factor: int, brokers: int) -> str:
+    """Explain that a replication factor exceeds the number of brokers."""
+    singular = translatable("{setting} is {factor}, but the cluster has only 1 broker")
+    text = singular if brokers == 1 else translatable("{setting} is {factor}, but the cluster has only {count} brokers")
+    return text.format(setting=setting, factor=factor, count=brokers)
 
 
 class TopicCreation:
@@ -98,7 +106,7 @@ class TopicCreation:
 
     def _creatable_topic(self, name: str, own: Mapping[str, str]) -> CreateTopicsRequest.Topic.Body:
         config = self._config
-        if name not in _REPLICATION_FACTORS:
+        if name not in REPLICATION_FACTOR_CONFIGS:
             # Send -1 for configs that are not set on this broker, so that the controller applies its own defaults.
             partitions, factor = (config.get_int(key) if key in config.overrides else -1 for key in ("num.partitions", _REPLICATION_FACTOR))
             topic: CreateTopicsRequest.Topic.Body = {"name": name, "num_partitions": partitions, "replication_factor": factor}
@@ -131,7 +139,7 @@ class TopicCreation:
         return {
             "name": name,
             "num_partitions": partitions,
-            "replication_factor": config.get_int(_REPLICATION_FACTORS[name]),
+            "replication_factor": config.get_int(REPLICATION_FACTOR_CONFIGS[name]),
             "configs": [{"name": key, "value": value} for key, value in configs.items()],
         }
 
@@ -156,10 +164,8 @@ class TopicCreation:
         )
 
     def _cause(self, name: str, error: Errors, message: str) -> str:
-        key = _REPLICATION_FACTORS.get(name, _REPLICATION_FACTOR)
+        key = REPLICATION_FACTOR_CONFIGS.get(name, _REPLICATION_FACTOR)
         factor, brokers = self._config.get_int(key), len(self._image.brokers)
         if error is Errors.INVALID_REPLICATION_FACTOR and factor > brokers:
-            singular = translatable("{setting} is {factor}, but the cluster has only 1 broker")
-            text = singular if brokers == 1 else translatable("{setting} is {factor}, but the cluster has only {count} brokers")
-            return text.format(setting=key, factor=factor, count=brokers)
+            return too_few_brokers(key, factor, brokers)
         return message or error.name

@@ -115,6 +115,12 @@ class Receiver(ClientHandle):
                 )
             return None
         if not self._has_joined:
+            with suppress(KafkaException):
+                if OFFSETS_TOPIC not in self.client.list_topics(timeout=METADATA_WAIT_S).topics:
+                    return (
+                        f"The consumer could not join group {group}, and {OFFSETS_TOPIC} is not listed. Check that "
+                        "offsets.topic.replication.factor does not exceed the number of brokers."
+                    )
             return f"The consumer had not joined group {group} yet. A member that was killed delays that for up to session.timeout.ms."
         if not self.client.assignment():
             return f"All partitions are assigned to other members of group {group}."

@@ -12,6 +12,8 @@ from aiokafka import AIOKafkaConsumer
 from aiokafka.errors import KafkaError
 
 from kafkalab import Lab
+from kafkalab.analysis.findings.diagnoses.rejected import RejectedRequest
+from tests.support.clients.our_tools import run_tool
 from tests.support.clients.patients import Patients
 from tests.support.waiting import WAIT_S, wait_for
 
@@ -59,3 +61,17 @@ def test_a_rejected_join_names_the_setting_of_a_library_with_a_custom_client_id(
     (finding,) = lab.findings(client="mailer")
     assert (finding.error, finding.group, finding.library) == ("INVALID_SESSION_TIMEOUT", topic, "aiokafka")
     assert finding.advice.endswith("the setting is session_timeout_ms.")
+
+
+@pytest.mark.expects_warnings
+def test_an_offsets_topic_with_more_replicas_than_brokers_is_named_as_the_cause(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(RejectedRequest, "RECOVERS_WITHIN_MS", 100)
+    config = {"offsets.topic.replication.factor": 3}
+    with Lab(brokers=1, controllers=1, combined=True, config=config) as lab, Patients(lab, "orders") as patients:
+        lab.create_topic("orders", 1, 1)
+        patients.consumer("reader")
+        finding = patients.found("rejected-request")
+        assert "cannot be created, because offsets.topic.replication.factor is 3 (registered brokers: 1)" in finding.text
+        assert finding.advice.startswith("Retrying does not help.")
+        said = run_tool("console-consumer", "--bootstrap-server", lab.bootstrap_servers, "--topic", "orders", "--timeout-ms", "2000")
+        assert "Check that offsets.topic.replication.factor" in " ".join(said.err.split())

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
+from kafkalab.analysis.applications.state import SETUP_APIS
 from kafkalab.analysis.error_catalog import advice_of, is_recoverable, reason_of, setting_of
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import EVERY_API, ClientDiagnosis, listed
@@ -60,7 +61,7 @@ class RejectedRequest(ClientDiagnosis):
         connected = self.cluster.clients() if unresolved else set()
         by_error: defaultdict[tuple[Client, str], list[Rejection]] = defaultdict(list)
         for rejection in unresolved:
-            if not (_is_topic_lookup(rejection) and rejection.topic in self.cluster.topics):
+            if not self._has_topic_appeared(rejection) or self._has_abandoned_lookup(rejection, connected):
                 by_error[rejection.client, rejection.error].append(rejection)
         for client, error in [key for key, finding in self.findings.items() if key not in by_error and not finding.is_over]:
             if is_recoverable(error):
@@ -75,6 +76,20 @@ class RejectedRequest(ClientDiagnosis):
                 self._rejections.discard(client, error)
             elif is_recent and (due := [rejection for rejection in rejections if self._is_due(rejection, client in connected)]):
                 self._report(due)
+
+    def _has_topic_appeared(self, rejection: Rejection) -> bool:
+        return _is_topic_lookup(rejection) and rejection.topic in self.cluster.topics
+
+    def _has_abandoned_lookup(self, rejection: Rejection, connected: set[Client]) -> bool:
+        """Whether an application has stayed connected but idle since it looked up a topic that did not exist yet. KafkaJS does this when
+        its own lookup creates the topic, because it does not retry the error.
+        """
+        application = self.cluster.applications.by_name.get(rejection.client.application)
+        if not rejection.expects_topic or application is None or not application.latest.apis <= SETUP_APIS:
+            return False
+        idle_ms = min(self.cluster.now_ms - rejection.last_ms, self.cluster.calm_ms)
+        is_reported = (rejection.client, rejection.error) in self.findings
+        return idle_ms >= self.RECOVERS_WITHIN_MS and (is_reported or rejection.client in connected)
 
     def _is_due(self, rejection: Rejection, is_connected: bool) -> bool:
         """Whether it is time to report a rejected request. A rejection is reported once the client library is no longer expected to recover
@@ -104,6 +119,8 @@ class RejectedRequest(ClientDiagnosis):
                 "While a group has members, only they can commit its offsets. If the consumer assigns partitions manually, give it "
                 "its own {setting}. To reset offsets, stop the members first."
             )
+        if has_appeared := self._has_topic_appeared(latest):
+            advice = translatable("Restart the application. To avoid this error, create its topics before it starts.")
         self.report(
             latest.client,
             text,
@@ -112,6 +129,7 @@ class RejectedRequest(ClientDiagnosis):
             group=latest.group,
             topic=latest.topic if all(rejection.topic == latest.topic for rejection in rejections) else "",
             proof=latest.requests,
+            severity="hint" if has_appeared else None,
             advice=advice,
             setting=setting,
             since_ms=min(rejection.first_ms for rejection in rejections),
@@ -128,7 +146,9 @@ class RejectedRequest(ClientDiagnosis):
         sentences = [template.format(client=latest.client, error=latest.error, api=listed(apis), resources=listed(resources))]
         if reason := reason_of(given):
             sentences.append(_reason_sentence(reason))
-        if latest.error == "UNKNOWN_TOPIC_OR_PARTITION" and latest.topic not in self.cluster.topics:
+        if self._has_topic_appeared(latest):
+            sentences.append(translatable("The topic exists now, but the client has not retried."))
+        elif latest.error == "UNKNOWN_TOPIC_OR_PARTITION" and latest.topic not in self.cluster.topics:
             sentences.append(self.cluster.nearest_topic(latest.topic))
         return joined(sentences, " ")
 

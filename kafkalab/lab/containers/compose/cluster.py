@@ -11,7 +11,8 @@ from itertools import islice
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.broker.topic_creation import REPLICATION_FACTOR_CONFIGS, too_few_brokers
+from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.release_table import RELEASES
@@ -99,12 +100,22 @@ def read_compose(
     published = (port for member in selection.members for _, port in member.service.ports)
     report.ignore(translatable("Published ports"), *(str(port) for port in published if port not in opened))
     options.check()
+    for node in options.nodes:
+        _check_configs(options, node, selection, report)
+    return ComposeCluster(options, report)
+
+
+def _check_configs(options: ClusterOptions, node: NodeOptions, selection: Selection, report: Report) -> None:
+    """Validate a node's configs, and warn about internal topics that cannot be created. As in Kafka, such a cluster starts anyway."""
+    config = {**options.config, **node.config}
     try:
-        for node in options.nodes:
-            node_settings({**options.config, **node.config}, options.brokers, on_zookeeper=selection.on_zookeeper)
+        settings = node_settings(config, options.brokers, on_zookeeper=selection.on_zookeeper)
     except ConfigError as e:
         raise ComposeError(f"{str(e).rstrip('.')}. To override a config from the Compose file, use --config.") from None
-    return ComposeCluster(options, report)
+    for topic, setting in REPLICATION_FACTOR_CONFIGS.items():
+        if BROKER in node.roles and setting in config and (factor := BrokerConfig(settings).get_int(setting)) > options.brokers:
+            text = translatable("The internal topic {topic} cannot be created: {cause}. Use --config to lower the replication factor.")
+            report.warn(text.format(topic=topic, cause=too_few_brokers(setting, factor, options.brokers)))
 
 
 def _check_services(project: Project, selection: Selection, report: Report) -> None:

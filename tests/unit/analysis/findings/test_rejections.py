@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+from typing import Any, cast
+
 import pytest
 
 from kafkalab.analysis.findings.diagnoses.rejected import RejectedRequest
@@ -98,3 +101,33 @@ def test_an_admin_error_is_reported_unless_it_is_expected(diagnosis: RejectedReq
     response = {"topics": [{"name": "orders", "error_code": error, "error_message": "Too {few} replicas."}]}
     findings = examine(diagnosis, 1, row_of(request, response, error_code=error))
     assert [finding.text.partition("Reason: ")[2] for finding in findings] == ["Too {few} replicas."] * count
+
+
+def look_up(error: int = 0) -> Row:
+    request = (ApiKey.METADATA, 8, {"topics": [{"name": "orders"}], "allow_auto_topic_creation": True})
+    return row_of(request, {"topics": [{"name": "orders", "error_code": error}]}, error_code=error, client_id="shop")
+
+
+@pytest.fixture
+def after_auto_creation(diagnosis: RejectedRequest) -> RejectedRequest:
+    examine(diagnosis, 1, look_up(Errors.UNKNOWN_TOPIC_OR_PARTITION))
+    diagnosis.cluster.topics["orders"] = cast(Any, SimpleNamespace(internal=False))
+    return diagnosis
+
+
+def test_a_client_that_gives_up_on_an_auto_created_topic_gets_a_hint_until_it_retries(after_auto_creation: RejectedRequest) -> None:
+    assert not examine(after_auto_creation, 5)
+    (finding,) = examine(after_auto_creation, 11)
+    assert finding.text.endswith("The topic exists now, but the client has not retried.") and not finding.is_warning
+    after_auto_creation.cluster.connections.clear()
+    assert examine(after_auto_creation, 12) == [finding]
+    assert not examine(after_auto_creation, 13, look_up())
+
+
+def test_a_client_that_goes_on_to_work_has_not_given_up_on_an_auto_created_topic(after_auto_creation: RejectedRequest) -> None:
+    assert not examine(after_auto_creation, 20, write(topic="refunds"))
+
+
+def test_a_client_that_exits_has_not_given_up_on_an_auto_created_topic(after_auto_creation: RejectedRequest) -> None:
+    after_auto_creation.cluster.connections.clear()
+    assert not examine(after_auto_creation, 20)

@@ -335,3 +335,11 @@ def test_a_misspelled_field_is_reported() -> None:
     service = {"image": "apache/kafka", "enviroment": {"KAFKA_NUM_PARTITIONS": 3}, "networks": [], "x-environment": {}, "domainname": "a"}
     (warning,) = planned(kafka=service).report.warnings
     assert warning == "Service kafka has an unknown field enviroment. Did you mean environment?"
+
+
+def test_an_internal_topic_with_more_replicas_than_brokers_is_reported() -> None:
+    assert not planned(kafka=broker(offsets_topic_replication_factor=1)).report.warnings
+    service = broker(offsets_topic_replication_factor=3)
+    (warning,) = planned(kafka=service).report.warnings
+    assert "__consumer_offsets cannot be created: offsets.topic.replication.factor is 3, but the cluster has only 1 broker" in warning
+    assert not planned(ClusterOptions(config={"offsets.topic.replication.factor": "1"}), kafka=service).report.warnings
