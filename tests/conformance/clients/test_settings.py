@@ -134,15 +134,15 @@ def test_delete_records_is_permanent_on_every_replica(tmp_path: Path) -> None:
     with Lab(brokers=3, controllers=1, data_dir=tmp_path) as lab:
         lab.create_topic("orders", partitions=1, replication_factor=3)
         write(lab, "orders", *(json.dumps(number).encode() for number in range(100)), **{"batch.num.messages": 10})
-        admin = AdminClient({"bootstrap.servers": lab.bootstrap_servers})
-        for offset, low_watermark in ((35, 35), (20, 35), (-1, 100)):
-            (deleted,) = admin.delete_records([TopicPartition("orders", 0, offset)]).values()
-            assert deleted.result(WAIT_S).low_watermark == low_watermark
-            wait_start(lab, "orders", low_watermark)
-        for offset in (101, -7):
-            (refused,) = admin.delete_records([TopicPartition("orders", 0, offset)]).values()
-            with pytest.raises(KafkaException, match="OFFSET_OUT_OF_RANGE"):
-                refused.result(WAIT_S)
+        with AdminClient({"bootstrap.servers": lab.bootstrap_servers}) as admin:
+            for offset, low_watermark in ((35, 35), (20, 35), (-1, 100)):
+                (deleted,) = admin.delete_records([TopicPartition("orders", 0, offset)]).values()
+                assert deleted.result(WAIT_S).low_watermark == low_watermark
+                wait_start(lab, "orders", low_watermark)
+            for offset in (101, -7):
+                (refused,) = admin.delete_records([TopicPartition("orders", 0, offset)]).values()
+                with pytest.raises(KafkaException, match="OFFSET_OUT_OF_RANGE"):
+                    refused.result(WAIT_S)
         assert write(lab, "orders", b"next")[0][0] == 100
         consumer = Consumer({"bootstrap.servers": lab.bootstrap_servers, "group.id": "readers", "auto.offset.reset": "earliest"})
         try:

@@ -76,9 +76,9 @@ def test_attaching_to_a_lab_gives_requests_faults_and_rewind(home: Path) -> None
         lab.create_topic("orders", 1, 1)
         lab.add_rule("Produce", error="REQUEST_TIMED_OUT", after_work=True, times=1)
         address = lab.describe().node(1).address
-        producer = Producer({"bootstrap.servers": address, "client.id": "early", "log_level": 0})
-        producer.produce("orders", b"first")
-        assert producer.flush(60) == 0
+        with Producer({"bootstrap.servers": address, "client.id": "early", "log_level": 0}) as producer:
+            producer.produce("orders", b"first")
+            assert producer.flush(60) == 0
         lab.flush_telemetry()
         use_program(Attachment(address.replace("127.0.0.1", "localhost")), home, script)
 
