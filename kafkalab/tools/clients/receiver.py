@@ -115,12 +115,11 @@ class Receiver(ClientHandle):
                 )
             return None
         if not self._has_joined:
-            with suppress(KafkaException):
-                if OFFSETS_TOPIC not in self.client.list_topics(timeout=METADATA_WAIT_S).topics:
-                    return (
-                        f"The consumer could not join group {group}, and {OFFSETS_TOPIC} is not listed. Check that "
-                        "offsets.topic.replication.factor does not exceed the number of brokers."
-                    )
+            if self._is_offsets_topic_missing():
+                return (
+                    f"The consumer could not join group {group}, because {OFFSETS_TOPIC} does not exist. Check that "
+                    "offsets.topic.replication.factor does not exceed the number of brokers."
+                )
             return f"The consumer had not joined group {group} yet. A member that was killed delays that for up to session.timeout.ms."
         if not self.client.assignment():
             return f"All partitions are assigned to other members of group {group}."
@@ -198,6 +197,14 @@ class Receiver(ClientHandle):
             elif matching != self._subscribed:
                 self._subscribe(matching)
         self._matches_at = time.monotonic() + MATCH_INTERVAL_S
+
+    def _is_offsets_topic_missing(self) -> bool:
+        # Ask for the topic by name, because a list of all topics also omits those that an ACL hides.
+        try:
+            error = self.client.list_topics(OFFSETS_TOPIC, METADATA_WAIT_S).topics[OFFSETS_TOPIC].error
+        except KafkaException:
+            return False
+        return error is not None and error.code() != Errors.TOPIC_AUTHORIZATION_FAILED
 
     def _handle_error(self, error: KafkaError) -> None:
         failure = failure_of(error)

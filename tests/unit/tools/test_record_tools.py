@@ -18,7 +18,7 @@ from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.testing.pool import discard, start_lab
 from tests.support.apache.apache_tools import Said
 from tests.support.clients.our_tools import json_lines, run_tool
-from tests.support.waiting import WAIT_S
+from tests.support.waiting import WAIT_S, wait_for
 
 Tool = Callable[..., Said]
 READ = "console-consumer --timeout-ms 60000"
@@ -147,3 +147,19 @@ def test_a_secure_cluster_takes_javas_properties(tmp_path: Path) -> None:
         assert refused.code == 1 and "SaslAuthenticationException" in refused.err
         run_tool("console-producer", *words, str(right), stdin="written")
         assert run_tool(*READ.split(), *words, str(right), "--partition=0", "--offset=0", "--max-messages=1").out == "written\n"
+
+
+def test_an_offsets_topic_hidden_by_an_acl_is_not_reported_as_missing() -> None:
+    config = {
+        "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+        "allow.everyone.if.no.acl.found": "true",
+    }
+    with Lab(1, 1, combined=True, config=config) as lab:
+        lab.create_topic("orders", 1, 1)
+        at = ("--bootstrap-server", lab.bootstrap_servers)
+        denial = ("--add", "--deny-principal", "User:ANONYMOUS", "--operation", "Describe", "--topic", "__consumer_offsets")
+        assert run_tool("acls", *at, *denial).code == 0
+        wait_for(lambda: "ANONYMOUS" in run_tool("acls", *at, "--list").out, "the ACL")
+        lab.add_rule("JoinGroup", error="COORDINATOR_LOAD_IN_PROGRESS")
+        said = run_tool("console-consumer", *at, "--topic", "orders", "--timeout-ms", "1000")
+        assert "had not joined group" in said.err and "replication.factor" not in said.err
