@@ -10,9 +10,10 @@ import threading
 import time
 from collections.abc import Generator, Iterable
 from contextlib import suppress
+from functools import cache
 from typing import Final, TypeVar
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QCoreApplication, QObject, Qt, Signal
 
 Item = TypeVar("Item")
 
@@ -20,28 +21,45 @@ TURN_S: Final = 0.008
 WAIT_MAX_S: Final = 0.1
 
 
-class GiveWay(QObject):
+class _Relay(QObject):
+    """Sets events in the Qt thread."""
+
+    asked = Signal(object)
+
+    def __init__(self) -> None:
+        super().__init__(QCoreApplication.instance())
+        self.asked.connect(self._answer, Qt.ConnectionType.QueuedConnection)
+
+    def _answer(self, answered: threading.Event) -> None:
+        answered.set()
+
+
+@cache
+def _relay() -> _Relay:
+    """Return the application's relay. It outlives every window, because emitting a signal from an object that is being destroyed would
+    crash the app.
+    """
+    return _Relay()
+
+
+class GiveWay:
     """Keeps a busy worker thread from starving the UI.
 
     Create this object in the Qt thread, and call it frequently from the worker thread. If the worker has used up its time slice, the call
     blocks until the Qt event loop has run once.
     """
 
-    _asked = Signal()
-
-    def __init__(self, parent: QObject) -> None:
-        super().__init__(parent)
-        self._answered = threading.Event()
+    def __init__(self) -> None:
+        self._relay = _relay()
         self._turn_end_s = 0.0
-        self._asked.connect(self._answer, Qt.ConnectionType.QueuedConnection)
 
     def __call__(self) -> None:
         if time.perf_counter() >= self._turn_end_s:
-            self._answered.clear()
-            # The window may already have been destroyed.
+            answered = threading.Event()
+            # The application may already have ended.
             with suppress(RuntimeError):
-                self._asked.emit()
-                self._answered.wait(WAIT_MAX_S)
+                self._relay.asked.emit(answered)
+                answered.wait(WAIT_MAX_S)
             self._turn_end_s = time.perf_counter() + TURN_S
 
     def between(self, items: Iterable[Item]) -> Generator[Item, None, None]:
@@ -52,6 +70,3 @@ class GiveWay(QObject):
         finally:
             if isinstance(items, Generator):
                 items.close()
-
-    def _answer(self) -> None:
-        self._answered.set()

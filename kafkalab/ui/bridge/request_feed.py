@@ -86,7 +86,7 @@ class RequestFeed(QObject):
         """The UI's copy of the captured requests. Only one background job may use it at a time."""
         self._job: Job | None = None
         self._worked_ms = 0.0
-        self._give_way = GiveWay(self)
+        self._give_way = GiveWay()
         self._pause = QTimer(self, singleShot=True)
         self._pause.timeout.connect(self._begin_step)
         self.unused = QTimer(self, singleShot=True, interval=RELEASE_AFTER_MS)

@@ -46,7 +46,7 @@ class CopyDialog(FormDialog):
         """The displayed preview of what will be copied. It is cleared when the user edits any field."""
         self._context = context
         self._outcome: CopyPlan | CopyReport | None = None
-        self._give_way = GiveWay(self)
+        self._give_way = GiveWay()
         self.address = self.add_field(tr("Bootstrap servers"), QLineEdit(placeholderText="localhost:9092"))
         self.address.setCompleter(completer([entry.address for entry in self._saved()], self))
         self.properties = FileField(tr("Client properties"), tr("Client properties") + " (*.properties *.conf *.config)")

@@ -69,7 +69,7 @@ class RecordFeed(QObject):
         self.trace = Transfers()
         """The captured writes and reads of the record that the user is tracing."""
         self._context = context
-        self._reader = TransferReader(context.gateway, GiveWay(self))
+        self._reader = TransferReader(context.gateway, GiveWay())
         self._query: Query | None = None
         self._reads_left = 0
         self._job: Job | None = None

@@ -25,7 +25,7 @@ def export_requests(context: WindowContext, rows: list[Row]) -> None:
     """Prompt for a file name and export the requests. The export contains the rows that were listed when this function was called."""
 
     def write(path: Path) -> None:
-        give_way = GiveWay(context)
+        give_way = GiveWay()
 
         def work(job: Job) -> None:
             export_rows(Paced(rows, job, give_way), path)

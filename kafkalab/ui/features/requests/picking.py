@@ -58,7 +58,7 @@ class Picking(QObject):
         self._near = near
         self._job: Job | None = None
         self._next_s = 0.0
-        self._give_way = GiveWay(self)
+        self._give_way = GiveWay()
 
     def search(self, rows: list[Row]) -> None:
         """Search the given rows, unless the previous search is still running or ran too recently."""

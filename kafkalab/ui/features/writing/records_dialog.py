@@ -29,7 +29,7 @@ class RecordsDialog(FormDialog):
     def __init__(self, context: WindowContext, title: str, verb: str) -> None:
         super().__init__(context.window, title, verb, width=560, is_kept=True)
         self.context = context
-        self.give_way = GiveWay(self)
+        self.give_way = GiveWay()
         self.is_worth_keeping = True
         self.close_button.setText(tr("Close"))
         send = QKeySequence("Ctrl+Return")

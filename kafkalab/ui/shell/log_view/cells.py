@@ -59,7 +59,7 @@ class CellReader(QObject):
         self._answers: dict[CellsRequest, Cells | str] = {}
         self._known = KnownRecords()
         self._capture: TransferReader | None = None
-        self._give_way = GiveWay(self)
+        self._give_way = GiveWay()
         self._writes: dict[str, tuple[Write, ...]] = {}  # keyed by topic name
         self._recalled: list[CellsRequest] = []
         self._searched: list[CellsRequest] = []
