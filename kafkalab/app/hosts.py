@@ -50,6 +50,11 @@ class DeferredReader:
         reader = self._reader
         return self._attached.wait(timeout_s) if reader is None else reader.wait_changed(timeout_s)
 
+    def wake(self) -> None:
+        """End the current wait for telemetry early."""
+        if self._reader is not None:
+            self._reader.wake()
+
     def drain(self, events_max: int = 1_000, /) -> tuple[list[Event], Mapping[LevelKey, Level | None], int]:
         """Remove and return all pending telemetry; see :meth:`HubSubscription.drain`."""
         reader = self._reader

@@ -45,6 +45,9 @@ class HubReader(Protocol):
     def wait_changed(self, timeout_s: float, /) -> bool:
         """Wait until new telemetry is available. Return False on timeout."""
 
+    def wake(self) -> None:
+        """End the current wait early."""
+
 
 def wall_ms() -> float:
     """Return the current time in ms since the epoch, using the same clock as event timestamps."""
@@ -98,6 +101,7 @@ class EventPump(QObject):
         self._timer.stop()
         with self._signalling:
             self._stopped.set()
+        self._reader.wake()
 
     @property
     def is_running(self) -> bool:
