@@ -2418,6 +2418,10 @@
       <translation>{host}의 포트 {port}에서 리스너를 열 수 없습니다: {error}. {advice}</translation>
     </message>
     <message>
+      <source>{variable} must be a range of ports, such as 20000-20999, not {text!r}.</source>
+      <translation>{variable}에는 20000-20999와 같은 포트 범위를 지정해야 합니다. 현재 값: {text!r}</translation>
+    </message>
+    <message>
       <source>All ports from {first} to {last} on {host} are in use.</source>
       <translation>{host}의 포트 {first}~{last} 중 빈 포트가 없습니다.</translation>
     </message>

@@ -8,7 +8,7 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import ExitStack, closing, contextmanager
+from contextlib import closing, contextmanager
 from http.client import HTTPConnection
 from pathlib import Path
 
@@ -21,6 +21,7 @@ from kafkalab.control.published import published_lab_at
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.standalone.node import single_node_spec
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 ROOT = Path(__file__).parents[2]
@@ -29,8 +30,7 @@ needs_shell = pytest.mark.skipif(os.name == "nt", reason="the scripts need a POS
 
 
 def free_ports(count: int) -> list[int]:
-    with ExitStack() as stack:
-        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
+    return [free_port() for _ in range(count)]
 
 
 def is_healthy(directory: Path) -> bool:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import errno
+import os
+import re
 import socket
 import sys
 from collections.abc import Collection, Iterable, Iterator
@@ -16,10 +18,11 @@ from kafkalab.lab.errors import HostError
 
 PORT_MAX: Final = 65_535
 FREE_PORTS: Final = range(20_000, 32_000)
-"""The range that ports are allocated from.
+"""The default range that ports are allocated from.
 
 It is below the ephemeral port range, so that an outgoing connection cannot take a node's port while the node is down.
 """
+PORT_RANGE_VARIABLE: Final = "KAFKALAB_PORT_RANGE"
 _WAY_OUT: Final = translatable("The host must be an IP address or host name of this machine. Change --host or the listeners config.")
 PROPOSAL_STEP: Final = 10
 PROPOSALS_MAX: Final = 200
@@ -108,21 +111,35 @@ def accepts_connections(address: str, port: int) -> bool:
         return probe.connect_ex((address, port)) == 0
 
 
+def port_range() -> range:
+    """Return the range that ports are allocated from.
+
+    :raises HostError: if the environment sets an invalid range.
+    """
+    text = os.environ.get(PORT_RANGE_VARIABLE, "").strip()
+    if not text:
+        return FREE_PORTS
+    bounds = re.fullmatch(r"([0-9]{1,5})-([0-9]{1,5})", text)
+    if bounds is None or not 0 < int(bounds[1]) <= int(bounds[2]) <= PORT_MAX:
+        problem = translatable("{variable} must be a range of ports, such as 20000-20999, not {text!r}.")
+        raise HostError(problem.format(variable=PORT_RANGE_VARIABLE, text=text))
+    return range(int(bounds[1]), int(bounds[2]) + 1)
+
+
 def free_ports(host: str, taken: Collection[int], kept: Collection[int], rng: Random) -> Iterator[int]:
     """Yield unused ports that are not in ``taken`` or ``kept``. The caller may add ports to ``taken`` while iterating.
 
     :raises HostError: when no ports are left.
     """
+    ports = port_range()
     # Start at a random position, so that clusters that start at the same time are unlikely to pick the same port.
-    start = rng.randrange(len(FREE_PORTS))
-    for i in range(len(FREE_PORTS)):
-        port = FREE_PORTS[(start + i) % len(FREE_PORTS)]
+    start = rng.randrange(len(ports))
+    for i in range(len(ports)):
+        port = ports[(start + i) % len(ports)]
         if port not in taken and port not in kept and is_port_free(host, port, unused=True):
             yield port
     raise HostError(
-        translatable("All ports from {first} to {last} on {host} are in use.").format(
-            first=FREE_PORTS.start, last=FREE_PORTS.stop - 1, host=host
-        )
+        translatable("All ports from {first} to {last} on {host} are in use.").format(first=ports[0], last=ports[-1], host=host)
     )
 
 

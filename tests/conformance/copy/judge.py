@@ -25,9 +25,10 @@ from kafkalab.client.offsets import LATEST, list_offsets
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.conformance.conftest import PATIENT_FAILOVER
-from tests.support.apache.apache_kafka import CLUSTER_ID, VERSION, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID, VERSION
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.clients.copy_samples import contents, read_topic, write_samples
+from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S, wait_for
 
 TOPIC, GROUP = "orders", "billing"

@@ -22,8 +22,8 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.standalone.node import single_node_spec
-from tests.support.apache.apache_kafka import free_port
 from tests.support.apache.apache_zookeeper import apache_broker, apache_zookeeper, zk_cli
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 pytestmark = [

@@ -14,9 +14,10 @@ from typer.testing import CliRunner
 from kafkalab.cli import commands
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.metadata.bootstrap import read_bootstrap_file
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.apache.apache_tools import Tools
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 pytestmark = [

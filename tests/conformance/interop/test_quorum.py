@@ -17,10 +17,11 @@ from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab.engine.common.ids import METADATA_PARTITION
 from kafkalab.engine.log.reader import PartitionReader
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.apache.apache_tools import Tools, run_alone
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 pytestmark = [

@@ -17,7 +17,6 @@ from kafkalab.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.tls.authority import Authority
-from tests.support.apache import apache_kafka
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.apache.apache_tools import Tools
 from tests.support.clients.steady_load import Load
@@ -33,6 +32,7 @@ from tests.support.clusters.secured_listeners import (
     server_settings,
     tls,
 )
+from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S, wait_for
 
 pytestmark = [
@@ -110,7 +110,7 @@ def refusal(server: tuple[str, int], properties: dict[str, str]) -> str:
 
 
 def test_an_apache_broker_joins_replicates_and_shares_tokens(cluster: Cluster) -> None:
-    lab, port, alice = cluster.lab, apache_kafka.free_port(), login(protocol="SASL_SSL")
+    lab, port, alice = cluster.lab, free_port(), login(protocol="SASL_SSL")
     (controller,) = lab.controller_ids
     voters = {controller: (HOST, int(lab.describe().node(controller).address.rpartition(":")[2]))}
     own = dict.fromkeys(("listeners", "advertised.listeners"), f"INSIDE://{HOST}:{port}")

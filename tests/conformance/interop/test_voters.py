@@ -12,10 +12,11 @@ from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.log.reader import LogDirReader
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.apache.apache_tools import Tools
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 pytestmark = [

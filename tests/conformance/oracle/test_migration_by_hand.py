@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE
-from tests.support.apache import apache_kafka
 from tests.support.apache.apache_zookeeper import apache_zookeeper
 from tests.support.clients.our_tools import json_lines, run_tool
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 from tests.unit.tools.test_servers import command
 
@@ -44,7 +44,7 @@ def znode(connect: str, path: str) -> dict[str, object]:
 
 
 def test_records_of_every_phase_are_there_at_the_end(connect: str) -> None:
-    address, voter = (f"localhost:{apache_kafka.free_port()}" for _ in range(2))
+    address, voter = (f"localhost:{free_port()}" for _ in range(2))
     topic = ("--topic", "events", "--bootstrap-server", address)
     broker = ["broker.id=0", f"listeners=PLAINTEXT://{address}", "log.dirs=logs"]
     quorum = [f"controller.quorum.voters=3000@{voter}", "controller.listener.names=CONTROLLER"]

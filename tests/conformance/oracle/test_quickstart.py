@@ -20,8 +20,8 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.tools.launchers import write_launchers
-from tests.support.apache.apache_kafka import free_port
 from tests.support.apache.connect_jars import fill_libs, provide_jars
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 PATIENCE_S = 400

@@ -32,6 +32,7 @@ from kafkalab.engine.record.batch import iter_headers
 from tests.support.apache import apache_kafka
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.retention import LATE_RETENTION
+from tests.support.ports import free_port
 
 WAIT_S: Final = 30.0
 BORN_MS: Final = 1_700_000_000_000
@@ -367,7 +368,7 @@ def both(tmp_path_factory: pytest.TempPathFactory) -> tuple[Answers, Answers]:
     ids["nobody's"] = uuid_from_text("AAAAAAAAAAAAAAAAAAAAZA")
     with apache_kafka.combined_node(theirs, config=APACHE_CONFIG) as address, RawClient(address) as client:
         kafkas = Reading(client, ids, theirs).ask()
-    ports = {"broker_port": apache_kafka.free_port(), "controller_port": apache_kafka.free_port()}
+    ports = {"broker_port": free_port(), "controller_port": free_port()}
     cluster_id = reader.meta_properties.cluster_id
     plan = {"version": 1, "cluster_id": cluster_id, "host": "127.0.0.1", "nodes": {"1": {"roles": ["broker", "controller"], **ports}}}
     (data_dir / "cluster.json").write_text(json.dumps(plan))

@@ -32,8 +32,9 @@ from kafkalab.engine.raft.snapshot_store import SnapshotStore
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from tests.support.apache.apache_kafka import CLUSTER_ID, combined_node, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID, combined_node
 from tests.support.apache.apache_tools import run_alone
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 pytestmark = [

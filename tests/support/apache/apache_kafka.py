@@ -4,11 +4,8 @@ from __future__ import annotations
 
 import hashlib
 import os
-import random
 import shutil
-import socket
 import subprocess
-import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -17,20 +14,13 @@ from pathlib import Path
 from types import TracebackType
 from typing import Final, Self
 
-from kafkalab.lab.plan.ports import hold_port
+from tests.support.ports import free_port
 
 FOLLOWED_VERSION: Final = "4.4.0"
 """The Kafka release whose configs and metadata KafkaLab implements."""
 VERSION: Final = os.environ.get("KAFKA_VERSION") or FOLLOWED_VERSION
 CLUSTER_ID: Final = "S2Fma2FMYWJCZW5jaG1hcg"
-_WORKER: Final = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0")[2:]) % 8
-_PORTS: Final = range(12_000 + 1_000 * _WORKER, 13_000 + 1_000 * _WORKER)
-"""Each test worker has its own port range, because several seconds can pass between choosing a port and binding it."""
 START_TIMEOUT_S: Final = 150.0
-_given: Final[dict[int, int]] = {}
-"""Maps each reserved port to the file descriptor of a socket that keeps other processes from taking the port. Used only if the OS still
-lets a server bind such a port.
-"""
 _POM: Final = Path(__file__).with_name("kafka-pom.xml")
 _CACHE_DIR: Final = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "kafkalab"
 
@@ -67,27 +57,6 @@ def java_client(main: str, *arguments: str, jars: str | None = None) -> list[str
     """Return a client command line tuned for startup time rather than peak performance."""
     options = ["-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"]
     return ["java", *options, "-cp", jars or classpath(), main, *arguments]
-
-
-def free_port() -> int:
-    """Return a port below the ephemeral range, so that no outgoing connection takes it before the server starts."""
-    if len(_given) > len(_PORTS) // 2:
-        for held in _given.values():
-            if held >= 0:
-                os.close(held)
-        _given.clear()
-    for port in random.sample(_PORTS, len(_PORTS)):
-        if port in _given:
-            continue
-        with socket.socket() as sock:
-            try:
-                sock.bind(("127.0.0.1", port))
-            except OSError:
-                continue
-        held_port = hold_port("127.0.0.1", port) if sys.platform == "linux" else None
-        _given[port] = -1 if held_port is None else held_port.detach()
-        return port
-    raise RuntimeError("no port is free")
 
 
 @dataclass

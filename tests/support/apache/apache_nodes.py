@@ -12,7 +12,8 @@ from pathlib import Path
 from types import TracebackType
 from typing import IO, Final, Self
 
-from tests.support.apache.apache_kafka import classpath, free_port
+from tests.support.apache.apache_kafka import classpath
+from tests.support.ports import free_port
 
 _STARTED: Final = "NODES STARTED"
 _STARTING: Final = "NODES STARTING"

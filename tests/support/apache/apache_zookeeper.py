@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from tests.support.apache.apache_kafka import START_TIMEOUT_S, classpath, free_port, java_client
+from tests.support.apache.apache_kafka import START_TIMEOUT_S, classpath, java_client
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 KAFKA_ON_ZOOKEEPER: Final = "3.9.2"

@@ -17,9 +17,10 @@ import msgspec
 from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from tests.support.apache.apache_kafka import START_TIMEOUT_S, VERSION, free_port, java, java_client
+from tests.support.apache.apache_kafka import START_TIMEOUT_S, VERSION, java, java_client
 from tests.support.apache.apache_tools import Tools
 from tests.support.golden import ARCHIVES, BOOTSTRAP_CHECKPOINT, GOLDEN, MANIFEST, Manifest
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 CLUSTER_ID: Final = "MkU3OEVBNTcwNTJENDM2Qk"

@@ -11,8 +11,8 @@ from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from tests.support.apache.apache_kafka import free_port
 from tests.support.apache.apache_zookeeper import four_letter_word
+from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S, wait_for
 
 HOST = "127.0.0.1"

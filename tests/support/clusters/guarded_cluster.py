@@ -21,10 +21,11 @@ from kafkalab.engine.common.acls import OPERATIONS, Acl, AclFilter, ResourceType
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 
@@ -82,10 +83,10 @@ def errors_in(value: Any) -> list[int]:
 class GuardedCluster:
     """Keeps a connection for each user and node."""
 
-    def __init__(self, stack: ExitStack) -> None:
+    def __init__(self) -> None:
         self.broker_port, self.controller_port = free_port(), free_port()
         self.topic_ids: dict[str, uuid.UUID] = {}
-        self._stack = stack
+        self._stack = ExitStack()
         self._clients: dict[tuple[str, bool], RawClient] = {}
 
     def connect(self, user: str, *, controller: bool = False) -> RawClient:
@@ -93,6 +94,10 @@ class GuardedCluster:
         assert not client.ask(ApiKey.SASL_HANDSHAKE, 1, {"mechanism": "PLAIN"}).error_code
         assert not client.ask(ApiKey.SASL_AUTHENTICATE, 2, {"auth_bytes": f"\0{user}\0pw".encode()}).error_code
         return client
+
+    def disconnect(self) -> None:
+        self._stack.close()
+        self._clients.clear()
 
     def ask(self, user: str, key: ApiKey, body: Mapping[str, Any], version: int | None = None, *, controller: bool = False) -> Any:
         if (user, controller) not in self._clients:
@@ -168,7 +173,7 @@ class GuardedCluster:
 @contextmanager
 def guarded_cluster(directory: Path, *, apache: bool = False) -> Iterator[GuardedCluster]:
     with ExitStack() as stack:
-        cluster = GuardedCluster(stack)
+        cluster = GuardedCluster()
         voters = {101: ("127.0.0.1", cluster.controller_port)}
         nodes = ((101, "controller", cluster.controller_port), (1, "broker", cluster.broker_port))
         if apache:
@@ -179,17 +184,30 @@ def guarded_cluster(directory: Path, *, apache: bool = False) -> Iterator[Guarde
             for node_id, role, port in nodes:
                 ours.add(node_id, role, voters, port=port)
             ours.start()
+        stack.callback(cluster.disconnect)
         cluster.prepare()
         yield cluster
 
 
 @pytest.fixture(scope="module")
-def ours(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GuardedCluster]:
+def shared_ours(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GuardedCluster]:
     with guarded_cluster(tmp_path_factory.mktemp("ours")) as started:
         yield started
 
 
 @pytest.fixture(scope="module")
-def apache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GuardedCluster]:
+def shared_apache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GuardedCluster]:
     with guarded_cluster(tmp_path_factory.mktemp("apache"), apache=True) as started:
         yield started
+
+
+@pytest.fixture
+def ours(shared_ours: GuardedCluster) -> Iterator[GuardedCluster]:
+    yield shared_ours
+    shared_ours.disconnect()
+
+
+@pytest.fixture
+def apache(shared_apache: GuardedCluster) -> Iterator[GuardedCluster]:
+    yield shared_apache
+    shared_apache.disconnect()

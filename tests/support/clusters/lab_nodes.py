@@ -15,7 +15,8 @@ from kafkalab.engine.server.identity import identity_settings
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from tests.support.apache.apache_kafka import VERSION, free_port
+from tests.support.apache.apache_kafka import VERSION
+from tests.support.ports import free_port
 
 START_TIMEOUT_S: Final = 60.0
 STOP_TIMEOUT_S: Final = 15.0

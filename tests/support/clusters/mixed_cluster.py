@@ -15,10 +15,11 @@ from confluent_kafka.admin import AdminClient, NewTopic
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.reader import LogDirReader, StoredBatch
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 Quorum = Literal["ours", "theirs", "mixed"]

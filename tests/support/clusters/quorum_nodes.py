@@ -9,10 +9,10 @@ from typing import Any, Final
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.apache.apache_kafka import free_port
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
 from tests.support.clusters.quorum_requests import partition_request
+from tests.support.ports import free_port
 
 CLUSTER_ID: Final = "MkU3OEVBNTcwNTJENDM2Qk"
 VOTERS: Final = (101, 102, 103)

@@ -10,11 +10,12 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.apache.apache_tools import Said, Tools
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 BROKERS: Final = (1, 2, 3)

@@ -19,7 +19,7 @@ from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.exec import prepare
 from kafkalab.lab.errors import HostError
-from tests.support.apache.apache_kafka import free_port
+from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S
 from tests.unit.cli.test_env_file import running
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 import signal
-import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.clients.wire import METADATA, Wire
+from tests.support.ports import free_port
 from tests.support.thorough import thorough
 from tests.support.waiting import wait_for
 
@@ -132,13 +132,7 @@ def test_a_directory_in_use_is_rejected_with_the_owners_process_id(tmp_path: Pat
 
 
 def test_brokers_listen_from_the_port_that_was_given(tmp_path: Path) -> None:
-    # Find a currently free port outside the ephemeral ranges.
-    for port in range(18_000, 19_000, 10):
-        try:
-            with socket.create_server(("127.0.0.1", port)), socket.create_server(("127.0.0.1", port + 1)):
-                break
-        except OSError:
-            continue
+    port = free_port(2)
     with serve("--port", str(port), "--brokers", "2", "--controllers", "1") as process:
         ready = until_ready(process)[-1]
         process.terminate()

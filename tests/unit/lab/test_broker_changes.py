@@ -15,8 +15,8 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.evacuation import plan_evacuation
 from kafkalab.lab.plan.layout import ClusterPlan, plan, with_broker, without_node
 from kafkalab.lab.plan.listeners import plan_listeners
-from kafkalab.lab.plan.ports import propose_port
 from tests.support.clients.steady_load import Load, check
+from tests.support.ports import free_port
 
 QUICK = {"broker.heartbeat.interval.ms": 100, "offsets.topic.num.partitions": 1}
 
@@ -106,8 +106,7 @@ def test_a_dead_broker_with_the_only_copy_stays() -> None:
 
 
 def test_an_added_broker_takes_the_next_port_or_a_free_one(tmp_path: Path) -> None:
-    port = propose_port("127.0.0.1", Random().randrange(12_000, 18_000), range(3))
-    assert port is not None
+    port = free_port(3)
     listeners, rng = plan_listeners({}, port=port), Random()
 
     def planned() -> ClusterPlan:

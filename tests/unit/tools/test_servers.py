@@ -18,10 +18,10 @@ from kafkalab.tools.run_class import CLASSES
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration, running_nodes
 from kafkalab.tools.table import TOOLS
 from kafkalab.version import __version__
-from tests.support.apache.apache_kafka import free_port
 from tests.support.apache.apache_tools import MAIN_CLASSES
 from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.clients.program import Program
+from tests.support.ports import free_port
 from tests.support.thorough import thorough
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -13,9 +13,9 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.standalone.zookeeper import single_zookeeper_spec
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration
 from kafkalab.tools.table import tool_of_program
-from tests.support.apache.apache_kafka import free_port
 from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.clients.program import Program
+from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S, wait_for
 from tests.unit.tools.test_servers import KAFKALAB, command, server, until_ready
 

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.features.clusters.compose_form import ComposeForm
 from kafkalab.ui.features.clusters.start_page import StartPage
-from tests.support.apache.apache_kafka import free_port
+from tests.support.ports import free_port
 from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]

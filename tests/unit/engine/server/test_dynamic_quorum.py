@@ -20,9 +20,9 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore, parse
 from kafkalab.engine.raft.voters import VoterSet
 from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.server.formatter import Formatter
-from tests.support.apache.apache_kafka import free_port
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"

@@ -13,9 +13,10 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.lab.commands.cluster import parse_order
 from kafkalab.lab.errors import HostError
-from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.apache.apache_kafka import CLUSTER_ID
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.ports import free_port
 
 OPEN = {"authorizer.class.name": STANDARD_AUTHORIZER, "allow.everyone.if.no.acl.found": "true"}
 

@@ -21,7 +21,8 @@ from kafkalab.lab.plan.listeners import plan_listeners
 from kafkalab.lab.plan.reach import warning_of_reach
 from kafkalab.lab.plan.settings import ensemble_settings, node_settings
 from kafkalab.lab.saved.folders import fitted
-from tests.unit.lab.plan.test_layout import free_run, planned
+from tests.support.ports import free_port
+from tests.unit.lab.plan.test_layout import planned
 
 THREE = EnsembleOptions(3)
 LISTENERS = plan_listeners({}, port=0)
@@ -49,7 +50,7 @@ def test_only_a_directory_with_an_ensemble_has_the_new_format(tmp_path: Path) ->
 
 
 def test_servers_follow_the_first_port_and_a_busy_one_is_rejected_with_a_free_one(tmp_path: Path) -> None:
-    port = free_run(3)
+    port = free_port(3)
     connect = planned(tmp_path, ensemble=EnsembleOptions(3, port)).zookeeper_connect
     assert connect == ",".join(f"127.0.0.1:{port + step}" for step in range(3))
     with pytest.raises(HostError, match="assigned to both a broker and ZooKeeper"):

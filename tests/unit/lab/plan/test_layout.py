@@ -13,7 +13,8 @@ import pytest
 from kafkalab.lab.errors import HostError, PortInUse
 from kafkalab.lab.plan.layout import ClusterPlan, plan, roles_of_nodes
 from kafkalab.lab.plan.listeners import plan_listeners
-from kafkalab.lab.plan.ports import FREE_PORTS, PORT_MAX, is_port_free
+from kafkalab.lab.plan.ports import PORT_MAX, is_port_free, port_range
+from tests.support.ports import free_port
 
 HOST = "127.0.0.1"
 
@@ -22,12 +23,6 @@ def planned(path: Path, *, port: int | None = 0, config: Mapping[str, str] | Non
     listeners = plan_listeners(config or {}, port=port)
     arguments = {"brokers": 3, "controllers": 3, "combined": False, "listeners": listeners, "rng": Random(7), **changes}
     return plan(path, **arguments)  # type: ignore[arg-type]
-
-
-def free_run(count: int) -> int:
-    """Return the first of ``count`` consecutive free ports."""
-    candidates = range(FREE_PORTS.start, FREE_PORTS.stop - count, count)
-    return next(port for port in candidates if all(is_port_free(HOST, port + i, unused=True) for i in range(count)))
 
 
 def test_brokers_count_from_one_and_controllers_from_101() -> None:
@@ -56,7 +51,7 @@ def test_ports_that_were_not_configured_are_free_distinct_and_outside_the_system
     cluster = planned(tmp_path)
     ports = [node.port for node in cluster.nodes]
     assert len(set(ports)) == 6
-    assert all(port in FREE_PORTS for port in ports)
+    assert all(port in port_range() for port in ports)
     assert set(cluster.voters) == {101, 102, 103}
 
 
@@ -164,7 +159,7 @@ def test_nodes_are_not_looked_for_in_other_log_directories(tmp_path: Path) -> No
 
 
 def test_listener_ports_are_consecutive_across_brokers(tmp_path: Path) -> None:
-    base = free_run(12)
+    base = free_port(12)
     config = {
         "listeners": f"OUTSIDE://127.0.0.1:{base},INSIDE://127.0.0.1:{base + 1},CONTROLLER://127.0.0.1:{base + 2}",
         "advertised.listeners": f"OUTSIDE://localhost:{base},INSIDE://proxy.test:7000",
@@ -182,7 +177,7 @@ def test_listener_ports_are_consecutive_across_brokers(tmp_path: Path) -> None:
 
 
 def test_brokers_use_bound_addresses_unless_a_proxy_is_advertised(tmp_path: Path) -> None:
-    base = free_run(3)
+    base = free_port(3)
     to_others = {"listeners": f"PLAINTEXT://127.0.0.1:{base}", "inter.broker.listener.name": "PLAINTEXT"}
     told = planned(tmp_path, port=None, config={**to_others, "advertised.listeners": f"PLAINTEXT://kafka.test:{base}"})
     assert told.peers == {1: ("127.0.0.1", base), 2: ("127.0.0.1", base + 1), 3: ("127.0.0.1", base + 2)}
@@ -191,18 +186,18 @@ def test_brokers_use_bound_addresses_unless_a_proxy_is_advertised(tmp_path: Path
 
 
 def test_the_listener_for_this_machine_is_ten_thousand_above_the_port_if_that_is_free(tmp_path: Path) -> None:
-    base = next(port for port in range(5_000, 9_000) if all(is_port_free(HOST, port + i, unused=True) for i in (0, 1, 10_000, 10_001)))
+    base = free_port(2)
     config = {"advertised.listeners": "PLAINTEXT://kafka.test:9092"}
     with socket.create_server((HOST, base + 10_001)):
         brokers = planned(tmp_path, port=base, brokers=2, config=config).brokers
         ports = [node.own_address[1] for node in brokers if node.own_address is not None]
-        assert ports[0] == base + 10_000 and ports[1] in FREE_PORTS
+        assert ports[0] == base + 10_000 and ports[1] in port_range()
     assert planned(tmp_path, port=base, brokers=2, config=config).brokers == brokers, "what a node had it keeps"
 
 
 @pytest.mark.parametrize(("name", "ports"), [("INSIDE", 3), ("CONTROLLER", 1)])
 def test_a_busy_port_of_any_listener_is_named_with_its_listener(name: str, ports: int, tmp_path: Path) -> None:
-    base = free_run(ports)
+    base = free_port(ports)
     config = {
         "listeners": f"PLAINTEXT://127.0.0.1:0,{name}://127.0.0.1:{base}",
         "listener.security.protocol.map": f"PLAINTEXT:PLAINTEXT,{name}:PLAINTEXT",
@@ -217,7 +212,7 @@ def test_a_busy_port_of_any_listener_is_named_with_its_listener(name: str, ports
 
 def test_controllers_keep_their_ports_whatever_settings_say_later(tmp_path: Path) -> None:
     first = planned(tmp_path)
-    later = planned(tmp_path, port=None, config={"listeners": f"PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:{free_run(3)}"})
+    later = planned(tmp_path, port=None, config={"listeners": f"PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:{free_port(3)}"})
     assert later.voters == first.voters
 
 
@@ -230,7 +225,7 @@ def test_a_directory_of_a_newer_version_is_rejected_with_a_suggested_fix(tmp_pat
 
 
 def test_a_format_1_directory_opens_and_default_listeners_keep_that_format(tmp_path: Path) -> None:
-    ports = [free_run(6) + i for i in range(6)]
+    ports = [free_port() for _ in range(6)]
     nodes = {
         **{str(node_id): {"roles": ["broker"], "broker_port": ports[i]} for i, node_id in enumerate((1, 2, 3))},
         **{str(node_id): {"roles": ["controller"], "controller_port": ports[i]} for i, node_id in enumerate((101, 102, 103), 3)},
@@ -254,3 +249,16 @@ def test_writing_the_plan_leaves_a_users_file_of_a_similar_name(tmp_path: Path) 
     (tmp_path / "cluster.tmp").write_text("mine")
     planned(tmp_path)
     assert (tmp_path / "cluster.tmp").read_text() == "mine"
+
+
+def test_the_environment_chooses_the_range_of_free_ports(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    first = free_port(6)
+    monkeypatch.setenv("KAFKALAB_PORT_RANGE", f"{first}-{first + 5}")
+    assert sorted(node.port for node in planned(tmp_path).nodes) == list(range(first, first + 6))
+
+
+@pytest.mark.parametrize("text", ["9000", "9100-9000", "0-10", "60000-70000", "a-b"])
+def test_an_invalid_range_of_free_ports_is_rejected(text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("KAFKALAB_PORT_RANGE", text)
+    with pytest.raises(HostError, match="KAFKALAB_PORT_RANGE"):
+        planned(tmp_path)

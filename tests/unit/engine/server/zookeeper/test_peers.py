@@ -15,7 +15,7 @@ from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.loop_clock import LoopClock
 from kafkalab.engine.server.zookeeper import peers as peers_module
 from kafkalab.engine.server.zookeeper.peers import EnsemblePeers
-from tests.support.apache.apache_kafka import free_port
+from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S
 
 
