@@ -7,16 +7,19 @@ ARGS   ?=
 WORKERS ?= 6
 # All tests in these directories have the oracle marker. Each worker would import them only to deselect them.
 SKIP_ORACLE := --ignore=tests/conformance/oracle --ignore=tests/conformance/interop
+PYTEST := QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q -n $(WORKERS) --dist worksteal
+USUAL  := not oracle and not thorough
 
 # Without bytecode caching, each cluster process spends seconds recompiling KafkaLab.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test quick oracle oracle-previous simulate check format docs bench installers thorough try-windows try-linux everything clean
+.PHONY: help setup setup-dev setup-installers run serve test snapshots quick oracle oracle-previous simulate check format docs bench installers thorough try-windows try-linux everything clean
 
 help:
 	@echo "make run              Open the app with a running cluster"
 	@echo "make serve            Run a headless cluster (ARGS='--port 9092')"
 	@echo "make test             Run the tests, except the thorough and oracle tests"
+	@echo "make snapshots        Rewrite the tests' snapshots after a change of wording"
 	@echo "make quick            Run the fast engine and UI model tests"
 	@echo "make thorough         Run the slow tests and more seeds"
 	@echo "make oracle           Test against Apache Kafka (requires a JDK and Maven)"
@@ -46,12 +49,21 @@ run: $(STAMPS)/$(if $(filter serve,$(firstword $(ARGS))),packages,run)
 serve: $(STAMPS)/packages
 	@$(BIN)/kafkalab serve $(ARGS)
 
-# Many tests wait for cluster timeouts, so more workers than CPUs still help.
+# Many tests wait for a cluster, so more workers than CPUs still help. Tests in which a timeout expires in real time run afterwards, when
+# the machine is quiet. With ARGS, the selected tests run together.
 test: $(STAMPS)/compiled
-	QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q -m "not oracle and not thorough" $(SKIP_ORACLE) -n $(WORKERS) --dist worksteal $(ARGS)
+ifeq ($(ARGS),)
+	$(PYTEST) -m "$(USUAL) and not real_timeouts" $(SKIP_ORACLE); first=$$?; \
+	$(PYTEST) -m "$(USUAL) and real_timeouts" $$(grep -rl --include='test_*.py' mark.real_timeouts tests) && exit $$first
+else
+	$(PYTEST) -m "$(USUAL)" $(SKIP_ORACLE) $(ARGS)
+endif
+
+snapshots: $(STAMPS)/dev
+	$(PYTEST) -m snapshots --snapshot-update $(SKIP_ORACLE) $(ARGS)
 
 thorough: $(STAMPS)/compiled
-	QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q -m thorough -n $(WORKERS) --dist worksteal $(ARGS)
+	$(PYTEST) -m thorough $(ARGS)
 
 quick: $(STAMPS)/dev
 	QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q -m "not slow and not thorough" -n 2 --dist worksteal tests/unit/engine tests/unit/client tests/unit/analysis tests/ui/model $(ARGS)

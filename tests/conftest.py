@@ -7,7 +7,6 @@ import logging
 import os
 import shutil
 import tempfile
-import threading
 from collections.abc import Generator, Iterator
 from pathlib import Path
 
@@ -17,6 +16,7 @@ from hypothesis import HealthCheck, settings
 from kafkalab.engine.protocol.codec import check_keys
 from kafkalab.lab.processes.collector import collect_rarely
 from tests.support.apache import apache_kafka
+from tests.support.ports import keep_clusters_in_own_ports
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 # The Schemathesis pytest plugin imports Hypothesis, which is hidden from child processes.
@@ -31,9 +31,8 @@ check_keys()
 settings.register_profile("untimed", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("untimed")
 
-pytest_plugins = ["tests.support.watchdog"]
+pytest_plugins = ["tests.support.watchdog", "tests.support.leaks", "tests.support.timeouts", "tests.support.clusters.shared_state"]
 
-THREAD_END_WAIT_S = 20.0
 TESTS = Path(__file__).parent
 MEMORY = Path("/dev/shm")
 MEMORY_FREE_MIN_BYTES = 4 << 30
@@ -64,6 +63,8 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "needs_java: skipped unless java and mvn are on the PATH")
     config.addinivalue_line("markers", "slow: not in make quick")
     config.addinivalue_line("markers", "thorough: more seeds and the slowest variants, only in make thorough")
+    config.addinivalue_line("markers", "real_timeouts: a short timeout must expire in real time; make test runs these last")
+    config.addinivalue_line("markers", "snapshots: uses the snapshot fixture; added automatically, for make snapshots")
     config.addinivalue_line("markers", "expects_warnings: the test makes the program warn in its log, and looks at it")
 
 
@@ -80,6 +81,7 @@ def pytest_collection() -> Generator[None, object, object]:
         gc.enable()
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     missing_programs = apache_kafka.missing()
     for item in items:
@@ -89,6 +91,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker(pytest.mark.oracle)
         if item.path.relative_to(TESTS).as_posix().startswith(SLOW):
             item.add_marker(pytest.mark.slow)
+        if "snapshot" in item.fixturenames:
+            item.add_marker(pytest.mark.snapshots)
 
 
 @pytest.fixture(autouse=True, scope="session")
@@ -106,22 +110,9 @@ def _private_directory_of_labs(tmp_path_factory: pytest.TempPathFactory) -> None
         os.environ.pop(name, None)
 
 
-@pytest.fixture(autouse=True)
-def _no_leaked_threads() -> Iterator[None]:
-    """Fail a test that leaves threads running. Library threads (asyncio and Qt thread pools) are ignored."""
-    before = set(threading.enumerate())
-    yield
-    # enumerate() includes a thread that a shared cluster is starting at this moment, which cannot be joined yet.
-    started = [
-        thread for thread in threading.enumerate() if thread not in before and thread.is_alive() and thread.name.startswith("kafkalab")
-    ]
-    # Nodes shared between tests start disk threads on demand.
-    nodes = any(thread.is_alive() and thread.name.startswith("kafkalab-node") for thread in before)
-    leaked = [thread for thread in started if not (nodes and thread.name.startswith("kafkalab-disk"))]
-    for thread in leaked:
-        thread.join(THREAD_END_WAIT_S)
-    alive = [thread.name for thread in leaked if thread.is_alive()]
-    assert not alive, f"threads outlived the test: {', '.join(alive)}"
+@pytest.fixture(autouse=True, scope="session")
+def _private_ports() -> None:
+    keep_clusters_in_own_ports()
 
 
 @pytest.fixture(autouse=True)

@@ -19,7 +19,7 @@ TESTS: Final = ("tests/unit/engine/log", "tests/unit/engine/server", "tests/unit
 LEFT_OUT: Final = "tests/unit/engine/log/test_crash.py"
 """This test module is skipped because it opens thousands of logs, which takes minutes under Wine."""
 NEEDS_SOCKET_OWNERS: Final = "tests/unit/engine/server/applications/test_identification.py::test_the_owner_of_a_socket_is_found"
-TOOLS: Final = frozenset({"hypothesis", "kazoo", "pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist"})
+TOOLS: Final = frozenset({"hypothesis", "kazoo", "pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "syrupy"})
 """The development dependencies that these tests need."""
 PACKAGES: Final = wine.FOLDER / "test-packages"
 WITHOUT_GAPS: Final = """

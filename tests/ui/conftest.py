@@ -10,25 +10,47 @@ from PySide6.QtCore import QCoreApplication, QEvent
 from PySide6.QtGui import QCursor
 from PySide6.QtWidgets import QApplication
 
+from kafkalab.ui.language import ENGLISH, current_language
+from kafkalab.ui.theme.style import apply_theme
+from kafkalab.ui.theme.tokens import LIGHT
+from kafkalab.ui.theme.translator import apply_language
+from tests.support.leaks import has_passed
+
 
 @pytest.fixture(autouse=True, scope="module")
-def _application_exists(qapp: QApplication) -> None:
-    """Ensure that a QApplication exists. Qt crashes if text is measured without one, and any test may be the first to run in a worker."""
+def _closed_widgets_are_deleted(qapp: QApplication) -> Iterator[None]:
+    """Delete closed widgets. Without a running event loop Qt keeps them, and every later theme change restyles thousands of them.
 
-
-@pytest.fixture(autouse=True, scope="module")
-def _closed_widgets_are_deleted() -> Iterator[None]:
-    """Delete closed widgets. Without a running event loop Qt keeps them, and every later theme change restyles thousands of them."""
+    Requesting ``qapp`` also creates it before a module's fixtures run. Qt crashes if text is measured without it.
+    """
     yield
-    if QCoreApplication.instance() is not None:
-        QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
+    QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
     # Qt objects without a parent must be destroyed in this thread. A later automatic collection could run in a broker's thread.
     gc.collect()
 
 
 @pytest.fixture(autouse=True)
-def _pointer_is_in_the_corner() -> None:
+def _pointer_is_in_the_corner(qapp: QApplication) -> None:
     """Reset the pointer position. A page's layout is frozen while the pointer is over the page, so a position left over from an earlier
     test would affect the layout.
     """
     QCursor.setPos(0, 0)
+
+
+@pytest.fixture(autouse=True)
+def _application_is_left_unchanged(request: pytest.FixtureRequest, qapp: QApplication) -> Iterator[None]:
+    """Start each test in the light theme, and fail a test that leaves a window open, shares one, or leaves the application changed."""
+    if qapp.property("theme") != LIGHT.name:
+        apply_theme(qapp, LIGHT)
+    yield
+    windows = [widget for widget in qapp.topLevelWidgets() if widget.isVisible()]
+    left = [f"an open {type(window).__name__}" for window in windows]
+    for window in windows:
+        window.hide()
+    if current_language() != ENGLISH:
+        left.append(f"the language {current_language()}")
+        apply_language(qapp, ENGLISH)
+    while qapp.overrideCursor() is not None:
+        left.append("an override cursor")
+        qapp.restoreOverrideCursor()
+    assert not (left and has_passed(request.node)), f"the test left {', '.join(left)}"

@@ -51,6 +51,7 @@ def options_of(command: str) -> set[str]:
 
 
 @pytest.mark.expects_warnings  # A killed broker logs a warning while it waits for its old registration to expire.
+@pytest.mark.real_timeouts
 def test_the_example_of_the_lab_runs(capsys: pytest.CaptureFixture[str]) -> None:
     example = re.search(r"```python\n(from kafkalab import Lab\n.*?)```", PAGES["python.md"], re.DOTALL)
     assert example is not None

@@ -19,6 +19,8 @@ from kafkalab.engine.telemetry.events import HandshakeFailed
 from kafkalab.engine.telemetry.levels import GroupKey
 from tests.support.waiting import wait_for
 
+pytestmark = pytest.mark.usefixtures("restored_clusters")
+
 SCRIPT = """
 import json, os, sys
 from confluent_kafka import Producer

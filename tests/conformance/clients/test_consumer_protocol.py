@@ -29,7 +29,7 @@ SHORT_SESSIONS = {
 }
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def lab() -> Iterator[Lab]:
     """Three brokers with short group sessions, so that a killed member is detected within the test timeout."""
     with Lab(config=SHORT_SESSIONS) as running:
@@ -92,6 +92,7 @@ class Readers:
             consumer.close()
 
 
+@pytest.mark.real_timeouts
 def test_members_come_and_go(lab: Lab, topic: str) -> None:
     lab.create_topic(topic, partitions=6, replication_factor=3)
     readers = Readers(lab, topic, 3)

@@ -15,6 +15,7 @@ from kafkalab.records.reading.query import RecordQuery, Start
 from kafkalab.records.record import Standing
 from kafkalab.records.sources import topic_source
 from tests.support.clients.sample_records import orders, produce
+from tests.support.timeouts import expire_session
 from tests.support.waiting import wait_for
 
 FIRST_MS = int(time.time() * 1000) - 7_200_000
@@ -166,6 +167,7 @@ def test_a_search_follows_a_failover_and_names_a_partition_that_has_none():
             lab.kill(2)
             patient.listing.want(ALL)
             wait_for(lambda: bool(patient.status.waiting_for), "the wait to be reported")
+            expire_session(lab, 2)
             assert numbers(replicated.read()) == list(range(COUNT))[::-1]
             assert not replicated.status.problems
         with listed(lab, "single") as partial:

@@ -18,6 +18,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.lab.errors import HostError
 from tests.support.clients.consuming import take
 from tests.support.clients.raw_client import RawClient
+from tests.support.timeouts import expire_session
 from tests.support.waiting import wait_for
 
 WAIT_S = 60.0
@@ -117,6 +118,7 @@ def test_legacy_alter_configs_works_with_kafka_python(lab: Lab, topic: str) -> N
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_config_changes_are_durable(tmp_path: Path) -> None:
     with Lab(brokers=1, controllers=1, combined=True, data_dir=tmp_path) as lab:
         lab.create_topic("orders", partitions=1)
@@ -157,8 +159,7 @@ def test_delete_records_is_permanent_on_every_replica(tmp_path: Path) -> None:
 
 
 def test_an_offline_replica_applies_delete_records_when_it_returns(tmp_path: Path) -> None:
-    fast = {"broker.session.timeout.ms": "2000", "broker.heartbeat.interval.ms": "250"}
-    with Lab(brokers=3, controllers=1, data_dir=tmp_path, config=fast) as lab:
+    with Lab(brokers=3, controllers=1, data_dir=tmp_path) as lab:
         lab.create_topic("orders", partitions=1, replication_factor=3)
         write(lab, "orders", *[b"x"] * 50)
         leader = lab.describe().leader("orders", 0)
@@ -167,6 +168,7 @@ def test_an_offline_replica_applies_delete_records_when_it_returns(tmp_path: Pat
         admin = AdminClient({"bootstrap.servers": lab.bootstrap_servers})
         (deleted,) = admin.delete_records([TopicPartition("orders", 0, 25)], request_timeout=WAIT_S).values()
         # The request completes once the offline broker is fenced.
+        expire_session(lab, away)
         assert deleted.result(WAIT_S).low_watermark == 25
         lab.restart(away)
         lab.wait_until_healthy(WAIT_S)
@@ -174,15 +176,16 @@ def test_an_offline_replica_applies_delete_records_when_it_returns(tmp_path: Pat
 
 
 def test_enabling_unclean_election_gives_an_offline_partition_a_leader(tmp_path: Path) -> None:
-    fast = {"broker.session.timeout.ms": "2000", "broker.heartbeat.interval.ms": "250"}
-    with Lab(brokers=2, controllers=1, data_dir=tmp_path, config=fast) as lab:
+    with Lab(brokers=2, controllers=1, data_dir=tmp_path) as lab:
         lab.create_topic("orders", partitions=1, replication_factor=2)
         first = lab.describe().leader("orders", 0)
         other = next(node_id for node_id in lab.broker_ids if node_id != first)
         lab.kill(other)
+        expire_session(lab, other)
         wait_for(lambda: lab.describe().partition("orders", 0).isr == (first,), f"broker {other} out of the ISR")
         write(lab, "orders", b"lost")
         lab.kill(first)
+        expire_session(lab, first)
         lab.restart(other)
         wait_for(lambda: lab.describe().leader("orders", 0) == -1, "no leader")
         lab.alter_topic("orders", {"unclean.leader.election.enable": True})

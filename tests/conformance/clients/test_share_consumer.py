@@ -24,7 +24,7 @@ RECORDS = 100
 VALUE = b"confidential " * 100
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def lab() -> Iterator[Lab]:
     soon = {"group.share.min.heartbeat.interval.ms": "100", "group.share.heartbeat.interval.ms": "100"}
     with Lab(brokers=1, controllers=1, config=soon) as running:

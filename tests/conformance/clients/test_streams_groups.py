@@ -32,7 +32,7 @@ Topologies:
 """
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def lab() -> Iterator[Lab]:
     with Lab(brokers=1, controllers=1, config=SETTINGS) as running, RawClient(running.bootstrap_servers) as client:
         running.create_topic("orders", partitions=3, replication_factor=1)

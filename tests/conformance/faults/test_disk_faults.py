@@ -27,7 +27,7 @@ from tests.support.waiting import wait_for
 
 WAIT_S = 60.0
 # A failed disk logs several warnings.
-pytestmark = pytest.mark.expects_warnings
+pytestmark = [pytest.mark.expects_warnings, pytest.mark.real_timeouts]
 
 
 class Writer:

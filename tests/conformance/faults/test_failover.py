@@ -13,9 +13,10 @@ from confluent_kafka import Consumer, Producer
 
 from kafkalab import Lab
 from kafkalab.engine.telemetry.events import BrokerFenced, Event, NodeStopped, PartitionChanged, QuorumLeaderElected
-from tests.conformance.conftest import FAST_FAILOVER, PATIENT_FAILOVER
+from tests.conformance.conftest import FAST_FAILOVER
 from tests.support.clients.consuming import take
 from tests.support.clients.steady_load import WAIT_S, Load, check
+from tests.support.timeouts import expire_session
 from tests.support.waiting import wait_for
 
 
@@ -44,13 +45,14 @@ class Happened:
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(240)
 def test_every_broker_is_killed_in_turn_under_load() -> None:
-    with Lab(config=PATIENT_FAILOVER) as lab:
+    with Lab() as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3, config={"min.insync.replicas": 2})
         happened = Happened(lab)
         with Load(lab.bootstrap_servers, "orders") as load:
             load.wait_for(200)
             for broker_id in lab.broker_ids:
                 lab.kill(broker_id)
+                expire_session(lab, broker_id)
                 happened.wait_until_fenced(broker_id)
                 load.wait_for(200)
                 lab.restart(broker_id)
@@ -87,6 +89,7 @@ def test_kill_9_from_outside_loses_nothing() -> None:
 
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(120)
+@pytest.mark.real_timeouts
 def test_active_controllers_are_killed_and_produce_continues() -> None:
     with fast_lab() as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)
@@ -115,6 +118,7 @@ def test_active_controllers_are_killed_and_produce_continues() -> None:
 
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(180)
+@pytest.mark.real_timeouts
 def test_all_nodes_are_killed_and_start_again() -> None:
     with fast_lab() as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)
@@ -161,6 +165,7 @@ def test_a_paused_broker_is_fenced_and_comes_back() -> None:
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.real_timeouts
 def test_a_controlled_stop_moves_leadership_first() -> None:
     with fast_lab() as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)

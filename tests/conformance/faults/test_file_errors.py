@@ -12,6 +12,8 @@ from tests.conformance.conftest import FAST_FAILOVER
 from tests.conformance.faults.test_disk_faults import WAIT_S, writing
 from tests.support.waiting import wait_for
 
+pytestmark = pytest.mark.real_timeouts
+
 
 @pytest.mark.expects_warnings
 def test_an_inaccessible_file_takes_only_its_replica_offline_until_it_is_accessible(tmp_path: Path) -> None:

@@ -30,7 +30,7 @@ from tests.conformance.conftest import FAST_FAILOVER, PATIENT_FAILOVER, PATIENT_
 from tests.support.clients.steady_load import WAIT_S, Load, check
 from tests.support.thorough import thorough
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.expects_warnings]
+pytestmark = [pytest.mark.timeout(240), pytest.mark.expects_warnings, pytest.mark.real_timeouts]
 
 E = TypeVar("E", bound=Event)
 QUIET_S = 0.5

@@ -11,13 +11,12 @@ from kafkalab import Lab
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from tests.conformance.conftest import PATIENT_FAILOVER
 from tests.conformance.faults.test_transactions_failover import GROUP_KEY, TRANSACTION_KEY, coordinator
 from tests.conformance.oracle.test_transactions import init
 from tests.support.clients.raw_client import RawClient
 from tests.support.waiting import wait_for
 
-CONFIG: Final = {**PATIENT_FAILOVER, "offsets.topic.num.partitions": 2, "transaction.state.log.num.partitions": 2}
+CONFIG: Final = {"offsets.topic.num.partitions": 2, "transaction.state.log.num.partitions": 2}
 POISONED: Final = ("__consumer_offsets-0", "__transaction_state-0")
 IN_PARTITION_0, IN_PARTITION_1 = "b", "a"
 CUT_KEY: Final = b"\x00\x00\x00\x09cut"

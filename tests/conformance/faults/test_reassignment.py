@@ -17,6 +17,8 @@ from tests.conformance.conftest import FAST_FAILOVER
 from tests.support.clients.raw_client import RawClient
 from tests.support.clients.steady_load import WAIT_S, Load, check
 
+pytestmark = pytest.mark.real_timeouts
+
 TOPIC = "orders"
 CHECK_EVERY_S = 0.02
 

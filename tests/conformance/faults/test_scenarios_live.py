@@ -9,7 +9,7 @@ from kafkalab.simulator.scenarios.live_stage import LiveStage
 from kafkalab.simulator.scenarios.scenario import play
 from tests.support.thorough import thorough_except
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.expects_warnings]
+pytestmark = [pytest.mark.timeout(120), pytest.mark.expects_warnings, pytest.mark.real_timeouts]
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,8 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import Isolation
 from tests.support.thorough import thorough
 
+pytestmark = pytest.mark.real_timeouts
+
 WAIT_S = 60
 
 

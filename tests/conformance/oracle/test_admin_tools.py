@@ -18,6 +18,7 @@ from tests.support.clients.our_tools import compare, json_lines
 from tests.support.clusters.tool_cluster import ToolCluster, degraded_cluster, tool_cluster
 
 pytestmark = [
+    pytest.mark.usefixtures("restored_clusters"),
     pytest.mark.needs_java,
     pytest.mark.timeout(300),
     pytest.mark.expects_warnings,

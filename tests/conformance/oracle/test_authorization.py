@@ -11,10 +11,10 @@ import pytest
 from kafkalab.client.acls import filter_body
 from kafkalab.engine.common.acls import AclFilter, AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.clusters.guarded_cluster import USERS, GuardedCluster, acl, apache, errors_in, ours
+from tests.support.clusters.guarded_cluster import USERS, GuardedCluster, acl, apache, errors_in, ours, shared_apache, shared_ours
 from tests.support.clusters.guarded_requests import CASES, Case, refusals
 
-__all__ = ["apache", "ours"]
+__all__ = ["apache", "ours", "shared_apache", "shared_ours"]
 pytestmark = [pytest.mark.needs_java, pytest.mark.timeout(300)]
 
 

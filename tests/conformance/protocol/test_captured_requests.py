@@ -145,6 +145,7 @@ def test_pipelined_requests_are_shown_with_their_queue_time(lab: Lab, wire: Wire
     assert second.timing.behind_ms >= first.timing.waiting_ms
 
 
+@pytest.mark.usefixtures("restored_clusters")
 def test_throttle_time_is_reported_separately(lab: Lab, topic: str) -> None:
     entity = [{"entity_type": "client-id", "entity_name": "hasty"}]
     with Wire(lab.bootstrap_servers, "hasty") as wire:

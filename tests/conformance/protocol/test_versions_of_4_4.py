@@ -48,6 +48,10 @@ def join(node: Node, group: str) -> int:
     return int(answer["member_epoch"])
 
 
+def leave(node: Node, group: str) -> None:
+    node.ask((ApiKey.CONSUMER_GROUP_HEARTBEAT, 1, {"group_id": group, "member_id": "m", "member_epoch": -1}))
+
+
 class Transaction:
     """A transaction started by a new producer. It commits offsets for a group with the same name as the producer."""
 
@@ -131,13 +135,16 @@ def test_version_6_tells_a_missing_group_from_a_stale_member(node: Node, version
     errors = [transaction.add_one(version, member_id="m", generation_id=epoch + ahead) for ahead in (-1, 0, 1)]
     assert errors == [stale, Errors.NONE, stale]
     assert transaction.add_one(version, member_id="other", generation_id=epoch) == Errors.UNKNOWN_MEMBER_ID
+    node.ask(end(*transaction.producer, is_commit=False))
+    leave(node, name)
 
 
 def test_groups_are_deleted_in_version_3(node: Node) -> None:
     join(node, "busy")
     join(node, "left")
-    node.ask((ApiKey.CONSUMER_GROUP_HEARTBEAT, 1, {"group_id": "left", "member_id": "m", "member_epoch": -1}))
+    leave(node, "left")
     results = node.ask((ApiKey.DELETE_GROUPS, 3, {"groups_names": ["busy", "left", "unknown"]}))["results"]
+    leave(node, "busy")
     assert {row["group_id"]: (row["error_code"], row["error_message"]) for row in results} == {
         "busy": (Errors.NON_EMPTY_GROUP, None),
         "left": (Errors.NONE, None),

@@ -171,6 +171,7 @@ def test_a_session_ends_with_its_token(lab: Lab) -> None:
     assert 400_000 < response.session_lifetime <= 600_000
 
 
+@pytest.mark.usefixtures("restored_clusters")
 def test_a_certificate_is_replaced_while_the_broker_runs(lab: Lab) -> None:
     other = Authority.create("Next authority")
     new = other.issue("node", [HOST]).settings()

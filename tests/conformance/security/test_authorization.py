@@ -14,11 +14,11 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from tests.support.clients.stream_thread import word_count
-from tests.support.clusters.guarded_cluster import USERS, GuardedCluster, acl, apache, errors_in, ours, plain
+from tests.support.clusters.guarded_cluster import USERS, GuardedCluster, acl, apache, errors_in, ours, plain, shared_apache, shared_ours
 from tests.support.clusters.guarded_requests import CASES, Case, refusals
 from tests.support.waiting import wait_for
 
-__all__ = ["apache", "ours"]
+__all__ = ["apache", "ours", "shared_apache", "shared_ours"]
 pytestmark = pytest.mark.timeout(300)
 REFUSED = Errors.TOPIC_AUTHORIZATION_FAILED
 

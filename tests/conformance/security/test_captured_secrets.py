@@ -91,6 +91,7 @@ def test_a_login_that_waits_behind_another_request_is_hidden(lab: Lab) -> None:
         wait_for(lambda: lab.requests(api="SaslAuthenticate") or None, "the waiting login")
 
 
+@pytest.mark.usefixtures("restored_clusters")
 def test_sensitive_settings_are_hidden_and_others_are_not(lab: Lab) -> None:
     def alter(resource_type: int, name: str, **configs: str) -> None:
         entries = [{"name": key.replace("_", "."), "config_operation": 0, "value": value} for key, value in configs.items()]

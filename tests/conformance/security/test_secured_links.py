@@ -59,6 +59,7 @@ def is_renewed_by_a_node(level: object) -> bool:
 @pytest.mark.parametrize(
     ("protocol", "mechanism"), [("SASL_SSL", "SCRAM-SHA-256"), thorough("SSL", "PLAIN"), thorough("SASL_PLAINTEXT", "PLAIN")]
 )
+@pytest.mark.real_timeouts
 def test_cuts_and_kills_work_and_lose_nothing(tmp_path: Path, protocol: str, mechanism: str) -> None:
     settings = between_nodes(tmp_path, protocol, mechanism) | PATIENT_FAILOVER | {"connections.max.reauth.ms": "3000"}
     with Lab(brokers=2, controllers=1, config=settings) as lab:

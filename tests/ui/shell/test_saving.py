@@ -30,6 +30,7 @@ def test_an_added_suffix_does_not_replace_a_file_without_a_question(qtbot: QtBot
     (box,) = parent.findChildren(QMessageBox)
     next(button for button in box.buttons() if button.text() == "Replace").click()
     assert chosen[1:] == [tmp_path / "mine.json"]
+    dialog.close()
 
 
 def test_a_picture_that_cannot_be_made_leaves_the_file(qtbot: QtBot, tmp_path: Path) -> None:

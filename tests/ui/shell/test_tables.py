@@ -200,6 +200,7 @@ def test_a_row_opens_in_a_window(table: Table) -> None:
     table.choose(1, 0, "Open row in a window")
     (dialog,) = table.findChildren(QDialog)
     assert "timed out" in [label.text() for label in dialog.findChildren(QLabel)]
+    dialog.close()
 
 
 def test_an_export_has_the_shown_rows_or_says_why_it_failed(table: Table, tmp_path: Path) -> None:
@@ -211,6 +212,8 @@ def test_an_export_has_the_shown_rows_or_says_why_it_failed(table: Table, tmp_pa
     dialog.fileSelected.emit(str(tmp_path / "missing" / "topics.csv"))
     (box,) = table.findChildren(QMessageBox)
     assert "Choose another directory" in box.text()
+    box.close()
+    dialog.close()
 
 
 def test_formulas_stay_text_and_numbers_stay_numbers() -> None:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QColor, QPalette
-from PySide6.QtWidgets import QApplication
 
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link
@@ -19,9 +19,9 @@ from tests.ui.window.fakes import NotingHost
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
 
-@pytest.fixture(scope="module")
-def window(qapp: QApplication, tmp_path_factory: pytest.TempPathFactory) -> Iterator[MainWindow]:
-    with hand_fed_window(NotingHost(), tmp_path_factory.mktemp("past")) as made:
+@pytest.fixture
+def window(tmp_path: Path) -> Iterator[MainWindow]:
+    with hand_fed_window(NotingHost(), tmp_path) as made:
         end_ms = feed(made, SampleCluster(topics=[TopicSpec("orders", 1)]), 2_000, 500)
         made.context.show_moment(end_ms - 1_000)
         assert made.context.is_past

@@ -57,19 +57,13 @@ class Scene:
         return self.window.cluster.nodes[2].state
 
 
-@pytest.fixture(scope="module")
-def shared(qapp: QApplication, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
-    with hand_fed_window(host := NotingHost(), tmp_path_factory.mktemp("rewinding")) as window:
-        yield Scene(window, host)
-
-
 @pytest.fixture
-def scene(shared: Scene) -> Scene:
-    shared.player.go_live()
-    shared.player.set_speed(1)
-    shared.window.stage.banner.dismiss()
-    shared.window.stage.show_page(CLUSTER, "main")
-    return shared
+def scene(tmp_path: Path) -> Iterator[Scene]:
+    with hand_fed_window(host := NotingHost(), tmp_path) as window:
+        made = Scene(window, host)
+        window.stage.banner.dismiss()
+        window.stage.show_page(CLUSTER, "main")
+        yield made
 
 
 @pytest.fixture

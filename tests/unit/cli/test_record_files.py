@@ -17,6 +17,8 @@ from tests.support.clients.consuming import read_to_end
 from tests.support.clusters.tool_cluster import tool_cluster
 from tests.support.fakes.schema_registry import registry as registry
 
+pytestmark = pytest.mark.usefixtures("restored_clusters")
+
 LATIN_1_HEADER = {"key": "Y2Fm6Q==", "key_encoding": "base64", "value": "x"}
 RECORDS = [
     {"partition": 0, "timestamp": 1772366400000, "key": "007", "value": '{"n": 10.50}', "headers": [{"key": "h", "value": None}]},

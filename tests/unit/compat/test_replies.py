@@ -8,6 +8,8 @@ import ast
 from pathlib import Path
 from string import Formatter
 
+import pytest
+
 import kafkalab
 from kafkalab.cli.orders import obey
 from kafkalab.compat.replies import RELEASED_TEMPLATES
@@ -17,6 +19,7 @@ def placeholders(template: str) -> set[str]:
     return {name for _, name, _, _ in Formatter().parse(template) if name}
 
 
+@pytest.mark.real_timeouts
 def test_text_commands_get_the_released_replies() -> None:
     expected = Path(__file__).with_name("released-replies.txt").read_text(encoding="utf-8").splitlines()
     # Each reply repeats its command after OK or ERROR.

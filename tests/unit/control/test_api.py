@@ -28,6 +28,8 @@ from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.http_calls import call
 from tests.support.waiting import WAIT_S, wait_for
 
+pytestmark = pytest.mark.usefixtures("restored_clusters")
+
 
 def produce(lab, topic, count=1):
     with Producer({**lab.client_config(), "log_level": 0}) as producer:
@@ -168,6 +170,7 @@ def test_a_recording_is_downloaded_and_the_token_is_not_reported(tmp_path, caplo
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_a_reset_undoes_faults_and_restores_the_initial_topics():
     config = {**TEST_SETTINGS, "broker.session.timeout.ms": "3000", "broker.heartbeat.interval.ms": "300"}
     with closing(ClusterHost(ClusterOptions(brokers=2, controllers=1, topics=(NewTopic("orders", 2, 2),), config=config))) as lab:

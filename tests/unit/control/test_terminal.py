@@ -18,6 +18,8 @@ from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, running
 from kafkalab.control.text import result_text
 from kafkalab.testing.environment import variables_of
 
+pytestmark = pytest.mark.usefixtures("restored_clusters")
+
 
 def run(line, **environment):
     return CliRunner().invoke(commands, line, env=environment)

@@ -63,14 +63,19 @@ class Pair:
 
 
 @pytest.fixture(scope="module")
-def pair():
+def labs():
     with (
         Lab(1, 1, config=ANY_TIME | {"log.retention.hours": 200}, combined=True) as source,
         Lab(1, 1, config={"log.retention.hours": 1}, combined=True) as target,
     ):
-        both = Pair(source, target)
-        with both.here, both.there:
-            yield both
+        yield source, target
+
+
+@pytest.fixture
+def pair(labs):
+    both = Pair(*labs)
+    with both.here, both.there:
+        yield both
 
 
 def run(pair, *flags, target=None):

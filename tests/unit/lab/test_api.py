@@ -16,6 +16,7 @@ from kafkalab.lab import host
 from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError, RequestRejected
 from kafkalab.lab.plan.ports import is_port_free
 from tests.support.clients.consuming import take
+from tests.support.timeouts import expire_session
 
 QUICK = {"broker.session.timeout.ms": 1_500, "broker.heartbeat.interval.ms": 300}
 WAIT_S = 60.0
@@ -40,7 +41,7 @@ def consume(lab: Lab, topic: str, count: int) -> list[bytes | None]:
 
 @pytest.fixture
 def lab() -> Iterator[Lab]:
-    with Lab(config=QUICK) as lab:
+    with Lab() as lab:
         yield lab
 
 
@@ -61,6 +62,7 @@ def test_a_killed_leader_is_replaced_and_comes_back_on_its_address(lab: Lab) -> 
     before = lab.describe()
     leader = before.leader("orders", 0)
     lab.kill(leader)
+    expire_session(lab, leader)
 
     def moved(levels: dict[LevelKey, Level]) -> bool:
         level = levels.get(PartitionKey("orders", 0))
@@ -88,6 +90,7 @@ def test_the_kill_event_precedes_its_consequences(lab: Lab) -> None:
     leader = lab.describe().leader("orders", 0)
     reader = lab.hub.open_reader()
     lab.kill(leader)
+    expire_session(lab, leader)
     killed_at_ms = moved_at_ms = 0.0
     while not moved_at_ms:
         assert reader.wait_changed(WAIT_S)
@@ -123,6 +126,7 @@ def test_a_paused_broker_keeps_its_sockets_and_continues(lab: Lab) -> None:
     lab.wait_until_healthy(WAIT_S)
 
 
+@pytest.mark.real_timeouts
 def test_another_controller_takes_over(lab: Lab) -> None:
     old = lab.describe().controller
     lab.kill(old)
@@ -175,6 +179,7 @@ def test_replicas_move_and_the_preferred_leader_takes_over(lab: Lab) -> None:
 
 
 @pytest.mark.expects_warnings  # Killed brokers log a warning while they wait for their old registrations to expire.
+@pytest.mark.real_timeouts
 def test_records_are_found_again_after_a_stop_and_after_a_kill_of_everything(tmp_path: Path) -> None:
     with Lab(data_dir=tmp_path, config=QUICK) as lab:
         lab.create_topic("orders", partitions=1)

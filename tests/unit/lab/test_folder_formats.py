@@ -68,6 +68,7 @@ def consumer_protocol(lab: Lab) -> Errors:
 
 @pytest.mark.expects_warnings  # The fixture's brokers were killed.
 @pytest.mark.parametrize("archive", FOLDERS, ids=lambda path: path.name.removesuffix(".tar.xz"))
+@pytest.mark.real_timeouts
 def test_a_directory_of_each_format_opens_whole_again_and_again(archive: Path, tmp_path: Path) -> None:
     unpack(archive, tmp_path)
     (folder,) = tmp_path.iterdir()
@@ -85,6 +86,7 @@ def test_a_directory_of_each_format_opens_whole_again_and_again(archive: Path, t
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_the_rejection_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO, "kafkalab")
     unpack(FOLDERS[0], tmp_path)
@@ -102,6 +104,7 @@ def test_the_rejection_of_the_consumer_protocol_names_a_remedy_that_works(tmp_pa
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_a_directory_keeps_its_levels_until_the_upgrade(tmp_path: Path) -> None:
     unpack(FOLDERS[0], tmp_path)
     (folder,) = tmp_path.iterdir()

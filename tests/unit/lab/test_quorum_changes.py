@@ -20,6 +20,7 @@ def voters(lab: Lab) -> set[int]:
         return {voter.replica_id for voter in describe_quorum(client)[0].current_voters}
 
 
+@pytest.mark.real_timeouts
 def test_a_controller_joins_another_leaves_and_all_is_remembered(tmp_path: Path) -> None:
     with Lab(brokers=1, controllers=3, data_dir=tmp_path, config=QUICK) as lab:
         lab.create_topic("before", 1, 1)

@@ -15,6 +15,7 @@ QUICK = {"broker.session.timeout.ms": 1_500, "broker.heartbeat.interval.ms": 300
 README = Path(kafkalab.__file__).parents[1] / "README.md"
 
 
+@pytest.mark.real_timeouts
 def test_the_readme_example_prints_a_new_leader(monkeypatch, capsys):
     monkeypatch.setattr(kafkalab, "Lab", partial(Lab, config=QUICK))
     example = re.search(r"```python\n(from kafkalab import Lab.*?)```", README.read_text(encoding="utf-8"), re.DOTALL)[1]

@@ -57,6 +57,7 @@ def test_a_kraft_cluster_loads_nothing_of_zookeeper_mode() -> None:
     assert subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=WAIT_S, check=True).stdout == "[]\n"
 
 
+@pytest.mark.real_timeouts
 def test_the_snapshot_names_the_leader_and_the_controller_and_senseless_commands_are_rejected(lab: Lab) -> None:
     lab.wait_until_healthy()
     cluster = lab.describe()
@@ -110,6 +111,7 @@ def _restart(lab: Lab, node_id: int) -> None:
         thorough("isolate {}", Lab.heal),
     ],
 )
+@pytest.mark.real_timeouts
 def test_another_server_leads_after_each_fault_of_the_leader(lab: Lab, order: str, undo: Callable[[Lab, int], None]) -> None:
     old = lab.describe().zookeeper_leader
     parse_order(order.format(old)).execute(lab)
@@ -139,6 +141,7 @@ def test_a_broker_is_replaced_by_a_new_one(lab: Lab) -> None:
     assert read_to_end(lab.bootstrap_servers, "orders") == [b"before"]
 
 
+@pytest.mark.real_timeouts
 def test_without_a_majority_the_cluster_says_that_it_cannot_become_ready() -> None:
     with Lab(brokers=1, zookeeper=1, config=QUICK) as lab:
         lab.kill(201)
@@ -149,6 +152,7 @@ def test_without_a_majority_the_cluster_says_that_it_cannot_become_ready() -> No
 
 
 @pytest.mark.parametrize("options", [{}, thorough({"isolation": "process"}), thorough({"log_dirs": 2})], ids=str)
+@pytest.mark.real_timeouts
 def test_a_directory_and_its_copy_keep_their_records_and_are_deleted_whole(tmp_path: Path, options: dict[str, object]) -> None:
     first, copy = tmp_path / "first", tmp_path / "copy"
     with Lab(brokers=1, zookeeper=1, data_dir=first, config=QUICK, **options) as lab:

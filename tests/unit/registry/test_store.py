@@ -53,6 +53,7 @@ def test_an_id_is_not_reused_after_a_permanent_delete_compaction_and_a_restart(t
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_a_schema_is_served_without_brokers_and_survives_a_power_loss(tmp_path):
     with Lab(1, 1, tmp_path, schema_registry=True) as lab:
         api = RegistryCalls(lab)

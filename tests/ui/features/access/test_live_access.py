@@ -80,6 +80,7 @@ def test_a_rejection_is_explained_allowed_and_undone(live: LiveWindow, alice: Ra
     assert is_refused()
 
 
+@pytest.mark.usefixtures("restored_clusters")
 def test_acls_are_added_and_removed_and_the_card_shows_throttling(live: LiveWindow, alice: RawClient) -> None:
     live.context.show_page(CLUSTER, "acls")
     page = live.context.content(CLUSTER)

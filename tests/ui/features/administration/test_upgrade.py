@@ -18,6 +18,7 @@ from tests.unit.lab.test_folder_formats import FOLDERS, SETTINGS
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.expects_warnings]
 
 
+@pytest.mark.real_timeouts
 def test_the_upgrade_offer_lists_new_features_and_disappears_after_the_upgrade(qapp: QApplication, tmp_path: Path) -> None:
     unpack(FOLDERS[0], tmp_path)
     (folder,) = tmp_path.iterdir()

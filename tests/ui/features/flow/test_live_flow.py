@@ -188,6 +188,7 @@ def admin_facts(address: str, topic: str) -> set[tuple[object, ...]]:
 
 @pytest.mark.parametrize("session_timeout_ms", [3_000])
 @pytest.mark.parametrize("faults", [1, pytest.param(8, marks=[pytest.mark.thorough, pytest.mark.timeout(900)])])
+@pytest.mark.real_timeouts
 def test_the_diagram_agrees_with_the_admin_api_under_random_faults(live: LiveWindow, faults: int) -> None:
     lab, rng, topic, view = live.lab, Random(SEED), f"orders-{faults}", flow_of(live.window).topic_page.view
     lab.create_topic(topic, partitions=3, replication_factor=3)

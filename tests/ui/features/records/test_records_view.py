@@ -39,9 +39,9 @@ def lab():
         yield lab
 
 
-@pytest.fixture(scope="module")
-def live(qapp, lab, tmp_path_factory):
-    with open_window(lab, tmp_path_factory.mktemp("settings")) as live:
+@pytest.fixture
+def live(lab, tmp_path):
+    with open_window(lab, tmp_path) as live:
         RecordReader.of(live.context).start()
         live.wait(lambda: "orders" in live.context.cluster.topics)
         yield live
@@ -52,7 +52,6 @@ def view(live):
     show_records(live.context, "orders")
     view = live.context.content(TOPIC, "records")
     view.bar.live.setChecked(False)
-    view.bar.search.clear()
     view.bar.starts.activated.emit(0)
     live.wait(lambda: not view.records.is_busy)
     return view

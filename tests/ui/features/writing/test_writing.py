@@ -26,6 +26,7 @@ from kafkalab.ui.widgets.schema_dialogs import RegistryDialog
 from tests.support.clients.consuming import read_to_end, take
 from tests.support.fakes.schema_registry import registry as registry
 from tests.support.thorough import thorough
+from tests.support.timeouts import expire_session
 from tests.support.window.live_window import live as live
 from tests.support.window.live_window import open_window
 
@@ -301,6 +302,7 @@ def test_the_only_broker_dies_in_the_middle(qapp, tmp_path, monkeypatch):
         live.wait(lambda: not export.is_running)
         assert export.status.text().endswith("No file was written.") and not list(tmp_path.glob("out*"))
 
+        expire_session(lab, 1)
         lab.restart(1)
         lab.wait_until_healthy()
         submit(live, importing)

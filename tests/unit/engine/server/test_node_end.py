@@ -66,6 +66,7 @@ def test_shutdown_waits_for_a_node_to_flush_its_logs(monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.expects_warnings  # The node does not stop in time.
+@pytest.mark.real_timeouts
 def test_a_node_that_is_killed_while_it_closes_its_files_ends_quietly(monkeypatch: pytest.MonkeyPatch) -> None:
     uncaught: list[object] = []
     began: list[int] = []

@@ -14,6 +14,7 @@ from tests.support.clients import steady_load
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_a_broker_serializes_log_loading_after_a_clean_stop_but_not_for_recovery(monkeypatch: pytest.MonkeyPatch) -> None:
     lock = MagicMock()
     monkeypatch.setattr(machine, "_OPENING_LOGS", lock)
@@ -57,6 +58,7 @@ def test_a_node_knows_whether_others_are_serving(monkeypatch: pytest.MonkeyPatch
 
 
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 def test_busy_nodes_of_one_process_are_paused_and_killed_one_by_one() -> None:
     with Lab(brokers=3, controllers=1, config={"broker.session.timeout.ms": 2_000, "broker.heartbeat.interval.ms": 200}) as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)

@@ -50,6 +50,7 @@ def committed(lab: Lab, group: str, topic: str) -> int:
 
 @pytest.mark.expects_warnings  # The killed broker's session must expire first.
 @pytest.mark.parametrize("end", ["clean", "killed"])
+@pytest.mark.real_timeouts
 def test_apache_kafka_data_is_readable_across_restarts(end: str, tmp_path: Path) -> None:
     unpack(ARCHIVES[end], tmp_path)
     (folder,) = tmp_path.iterdir()
@@ -70,7 +71,7 @@ def test_a_combined_node_directory_opens_as_a_cluster(tmp_path: Path) -> None:
     with Lab(brokers=1, controllers=1, combined=True, data_dir=tmp_path / "lab") as lab:
         lab.create_topic("orders", 1)
     folder = Path(shutil.copytree(tmp_path / "lab" / "node-1", tmp_path / "kafka-logs"))
-    with Lab(data_dir=folder, config=QUICK) as lab:
+    with Lab(data_dir=folder) as lab:
         assert "orders" in lab.describe().topics
         with pytest.raises(HostError, match="belongs to a single Apache Kafka node"):
             lab.add_controller()

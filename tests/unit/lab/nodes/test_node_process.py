@@ -139,6 +139,7 @@ def pid_of(lab: Lab, node_id: int) -> int:
     return pid
 
 
+@pytest.mark.real_timeouts
 def test_each_node_has_its_own_process_and_a_kill_ends_it(lab: Lab) -> None:
     pids = {node.pid for node in lab.describe().nodes}
     assert len(pids) == 3 and os.getpid() not in pids

@@ -40,6 +40,7 @@ def lab() -> Iterator[Lab]:
         lab.set_offsets("readers", {"orders-0": 2})
         consumer = Consumer({**lab.client_config(), "group.id": "readers", "group.protocol": "consumer"})
         consumer.subscribe(["orders"])
+        lab.wait_for_group("readers")
         lab.add_rule("Produce", hold=True)
         producer.produce("orders", b"held")
         lab.wait_until_held()

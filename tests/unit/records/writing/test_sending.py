@@ -17,6 +17,7 @@ from kafkalab.records.writing.drafts import Draft, Typed
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import ROUND_RECORDS_MAX, Sending
 from tests.support.clients.consuming import read_to_end
+from tests.support.timeouts import expire_session
 
 
 @pytest.fixture(scope="module")
@@ -108,7 +109,8 @@ def test_the_leader_dies_in_the_middle():
     def kill_after_first_round(count):
         if count == ROUND_RECORDS_MAX:
             lab.wait_until_healthy()
-            lab.kill(client.leader(TopicPartition("failover", 0)))
+            lab.kill(leader := client.leader(TopicPartition("failover", 0)))
+            expire_session(lab, leader)
 
     sending, retried = counting("failover", ROUND_RECORDS_MAX + 10), []
     sending.producer.on_retry = retried.append

@@ -24,9 +24,9 @@ Run = Callable[..., list[ClientProgram]]
 LINGERING = {"linger.ms": "100000", "rate": "500", "queue.buffering.max.kbytes": "4"}
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def lab() -> Iterator[Lab]:
-    config = {"offsets.topic.num.partitions": 1, "group.initial.rebalance.delay.ms": 0, "broker.session.timeout.ms": 30_000}
+    config = {"offsets.topic.num.partitions": 1, "group.initial.rebalance.delay.ms": 0}
     with Lab(brokers=1, controllers=1, port=0, config=config) as running:
         yield running
 
