@@ -45,8 +45,10 @@ class TooComplex(Exception):
 class Comparison:
     """Holds the state of a compatibility check between a reader's schema and a writer's schema."""
 
-    def __init__(self, direction: Direction, version: int) -> None:
+    def __init__(self, direction: Direction, version: int, *, lenient: bool = False) -> None:
         self._direction, self._version = direction, version
+        self.lenient = lenient
+        """Whether ``compatibilityPolicy`` is ``LENIENT``."""
         self._steps = 0
         self.incompatibilities: list[Incompatibility] = []
 

@@ -30,23 +30,26 @@ class CompatibilityLevel(StrEnum):
         return tuple(direction for direction in Direction if self.startswith((direction, "FULL")))
 
 
-def check_compatibility(level: CompatibilityLevel, new: ParsedSchema, earlier: Iterable[tuple[int, ParsedSchema]]) -> list[Incompatibility]:
+def check_compatibility(
+    level: CompatibilityLevel, new: ParsedSchema, earlier: Iterable[tuple[int, ParsedSchema]], *, lenient: bool = False
+) -> list[Incompatibility]:
     """Find the newest version that is incompatible with the new schema, and return the incompatibilities. Return an empty list if the
     schema is compatible.
 
     :param earlier: the earlier versions and their schemas, newest first. Only the newest version is read, unless the compatibility level is
         transitive.
+    :param lenient: whether ``compatibilityPolicy`` is ``LENIENT``. The policy affects only JSON schemas.
     """
     if level is CompatibilityLevel.NONE:
         return []
     for version, old in islice(earlier, None if level.is_transitive else 1):
-        if found := [problem for direction in level.directions for problem in _compare(new, old, direction, version)]:
+        if found := [problem for direction in level.directions for problem in _compare(new, old, direction, version, lenient)]:
             return found
     return []
 
 
-def _compare(new: ParsedSchema, old: ParsedSchema, direction: Direction, version: int) -> list[Incompatibility]:
-    comparison = Comparison(direction, version)
+def _compare(new: ParsedSchema, old: ParsedSchema, direction: Direction, version: int, lenient: bool) -> list[Incompatibility]:
+    comparison = Comparison(direction, version, lenient=lenient)
     reader, writer = (new, old) if direction is Direction.BACKWARD else (old, new)
     if new.schema_type is not old.schema_type:
         text = translatable("The schema type changed from {old} to {new}.")
