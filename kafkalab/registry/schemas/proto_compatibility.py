@@ -34,7 +34,23 @@ def compare(reader: Sequence[FileDescriptorProto], writer: Sequence[FileDescript
 
 
 def _messages(files: Sequence[FileDescriptorProto]) -> dict[str, DescriptorProto]:
-    return {f".{name}": message for file in files for name, _, message in messages_in(file.package, file.message_type)}
+    """Return the messages by full name, as they are encoded: extensions become fields, and delimited message fields become groups."""
+    messages: dict[str, DescriptorProto] = {}
+    fields: list[tuple[str, Field, FileDescriptorProto]] = []
+    for file in files:
+        fields += [(field.extendee, field, file) for field in file.extension]
+        for name, _, message in messages_in(file.package, file.message_type):
+            messages[f".{name}"] = DescriptorProto(oneof_decl=message.oneof_decl, options=message.options)
+            fields += [(field.extendee or f".{name}", field, file) for field in (*message.field, *message.extension)]
+    for owner, field, file in fields:
+        if owner in messages:
+            messages[owner].field.append(field)
+            encoding = field.options.features.message_encoding or file.options.features.message_encoding
+            if encoding == FeatureSet.DELIMITED and field.type == Field.TYPE_MESSAGE:
+                # Maps are never delimited.
+                if not any(messages[name].options.map_entry for name in (owner, field.type_name) if name in messages):
+                    messages[owner].field[-1].type = Field.TYPE_GROUP
+    return messages
 
 
 class _Checker:
@@ -82,7 +98,7 @@ class _Checker:
             scalars = {scalar_name(reader), scalar_name(writer)}
             if len(scalars) > 1 and not any(scalars <= group for group in _INTERCHANGEABLE):
                 kind = "FIELD_SCALAR_KIND_CHANGED"
-            elif scalars.isdisjoint(_NEVER_PACKED) and (reader.label == Field.LABEL_REPEATED) != (writer.label == Field.LABEL_REPEATED):
+            elif scalars.isdisjoint(_NEVER_PACKED) and _label_changed(reader, writer):
                 kind = "FIELD_NUMERIC_LABEL_CHANGED"
         elif read is None or written is None or reader.type != writer.type or read.options.map_entry != written.options.map_entry:
             kind = "FIELD_KIND_CHANGED"
@@ -125,6 +141,12 @@ def _oneofs(message: DescriptorProto) -> dict[str, dict[int, str]]:
     return oneofs
 
 
+def _label_changed(reader: Field, writer: Field) -> bool:
+    """Whether a field became or ceased to be repeated, or changed from required to optional. Confluent rejects both for numbers."""
+    became_optional = writer.label == Field.LABEL_REQUIRED and reader.label == Field.LABEL_OPTIONAL and oneof_index(reader) is None
+    return became_optional or (reader.label == Field.LABEL_REPEATED) != (writer.label == Field.LABEL_REPEATED)
+
+
 def _is_required(field: Field) -> bool:
     return field.label == Field.LABEL_REQUIRED or field.options.features.field_presence == FeatureSet.LEGACY_REQUIRED
 
@@ -132,4 +154,5 @@ def _is_required(field: Field) -> bool:
 def _label(field: Field, message: DescriptorProto | None) -> str:
     if message is not None and message.options.map_entry:
         return f"map<{', '.join(_label(part, None) for part in message.field)}>"
-    return "repeated " * (field.label == Field.LABEL_REPEATED) + (field.type_name.lstrip(".") or scalar_name(field))
+    label = {Field.LABEL_REPEATED: "repeated ", Field.LABEL_REQUIRED: "required "}.get(field.label, "")
+    return label + "group " * (field.type == Field.TYPE_GROUP) + (field.type_name.lstrip(".") or scalar_name(field))

@@ -126,6 +126,13 @@ def test_backward_compatibility():
         ("optional int32 a = 1;", "optional sint32 a = 1;", "a FIELD_SCALAR_KIND_CHANGED"),
         ("map<string, int32> a = 1;", "map<string, float> a = 1;", "a.value FIELD_SCALAR_KIND_CHANGED"),
         ("optional int32 a = 1;", "repeated int32 a = 1;", "a FIELD_NUMERIC_LABEL_CHANGED"),
+        ("required int32 a = 1;", "optional int32 a = 1;", "a FIELD_NUMERIC_LABEL_CHANGED"),
+        ("required string a = 1;", "optional string a = 1;", None),
+        ("message I { extensions 1; } extend I { optional int32 a = 1; }", "message I { optional int64 a = 1; }", None),
+        (
+            *(f"message I {{ extensions 1; }} extend I {{ optional {kind} a = 1; }}" for kind in ("int32", "string")),
+            "I.a FIELD_SCALAR_KIND_CHANGED",
+        ),
         ("optional bytes a = 1;", "optional M0 a = 1;", "a FIELD_KIND_CHANGED"),
         ("optional M0 a = 1;", "optional M1 a = 1;", "a FIELD_NAMED_TYPE_CHANGED"),
         ("", "required int32 a = 1;", "a REQUIRED_FIELD_ADDED"),
@@ -139,6 +146,14 @@ def test_backward_compatibility():
     expected = {at: case[2].split() for at, case in enumerate(cases) if case[2]}
     assert problems(old, new) == {f"M{at}.{field}": kind for at, (*fields, kind) in expected.items() for field in fields}
     assert problems(old, parse_schema("PROTOBUF", PROTO3, MONEY)) == {"": "PACKAGE_CHANGED"}
+
+
+def test_a_change_of_message_encoding_is_incompatible():
+    old, new = (
+        parse_schema("PROTOBUF", f'edition = "2023"; {default} message M {{ M a = 1; M b = 2 {own}; map<string, M> c = 3; }}')
+        for default, own in (("", "[features.message_encoding = DELIMITED]"), ("option features.message_encoding = DELIMITED;", ""))
+    )
+    assert problems(old, new) == {"M.a": "FIELD_KIND_CHANGED"}
 
 
 def test_an_import_is_never_read_from_disk(tmp_path, monkeypatch):
