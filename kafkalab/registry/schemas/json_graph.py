@@ -2,26 +2,59 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from referencing.exceptions import Unresolvable
-from referencing.jsonschema import specification_with
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats.json_documents import Documents, address_of
+from kafkalab.records.formats.json_checks import identity_of
+from kafkalab.records.formats.json_documents import Documents
 from kafkalab.records.formats.schema import brief
 from kafkalab.registry.schemas.base import InvalidSchema
+from kafkalab.registry.schemas.json_anchors import Anchors, Scope, dynamic_target
 
 ALL_TYPES: Final = frozenset(("null", "boolean", "integer", "number", "string", "array", "object"))
 SIZE_LIMITS: Final = {"string": "Length", "array": "Items", "object": "Properties"}
 """Maps each JSON type that has a size to the suffix of its size keywords, such as "Length" for ``minLength`` and ``maxLength``."""
 _NUMERIC: Final = (
-    *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf"),
+    *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "minContains", "maxContains"),
     *(bound + suffix for suffix in SIZE_LIMITS.values() for bound in ("min", "max")),
 )
 _VALUE_TYPES: Final[dict[str, Any]] = {"pattern": str, "uniqueItems": bool, "enum": list} | dict.fromkeys(_NUMERIC, int | Decimal)
+_ONE_SUBSCHEMA: Final = ("items", "additionalProperties", "propertyNames", "contains", "not", "unevaluatedProperties", "unevaluatedItems")
+_DEPENDENCIES: Final = ("dependencies", "dependentRequired", "dependentSchemas")
+_REFERENCES: Final = ("$ref", "$dynamicRef", "$recursiveRef")
+_UNDERSTOOD: Final = frozenset((*_VALUE_TYPES, *_ONE_SUBSCHEMA, *_DEPENDENCIES, *_REFERENCES)) | {
+    "type",
+    "const",
+    "required",
+    "properties",
+    "patternProperties",
+    "prefixItems",
+    "additionalItems",
+    "allOf",
+    "anyOf",
+    "oneOf",
+    "if",
+    "then",
+    "else",
+    "format",
+}
+"""The keywords that the graph represents, and ``format``, which is an annotation."""
+_LISTED_WITH: Final = {
+    "then": "if",
+    "else": "if",
+    "minContains": "unevaluatedItems",
+    "maxContains": "unevaluatedItems",
+    "exclusiveMinimum": "minimum",
+    "exclusiveMaximum": "maximum",
+}
+"""The keywords that the jsonschema library does not list for every draft that has them, and a keyword that the same drafts do list."""
+_DYNAMIC_NODES_MAX: Final = 50_000
+"""A subschema needs one node for each dynamic scope, and the number of scopes can grow exponentially."""
 _TYPE_NAMES: Final = {type(None): "null", bool: "boolean", int: "integer", str: "string", list: "array", dict: "object"}
 
 
@@ -30,7 +63,12 @@ class Node:
     """A subschema in the schema graph. A value is valid if it satisfies this node's ``keywords`` and every node in ``parts``."""
 
     keywords: dict[str, Any] = field(default_factory=dict)
-    """The constraints in draft 2020-12 syntax, with nodes in place of subschemas. ``anyOf`` never has sibling keywords."""
+    """The constraints in draft 2020-12 syntax, with nodes in place of subschemas, and with these differences:
+
+    - A union is a node with ``anyOf`` and ``exclusive``, which is true for ``oneOf``. It has no other keywords.
+    - ``rules`` replaces ``if``, ``then``, ``else`` and the dependency keywords.
+    - ``opaque`` maps each validation keyword that is not understood to a key for its value.
+    """
     parts: list[Node] = field(default_factory=list)
     has_default: bool = False
 
@@ -39,6 +77,15 @@ class Node:
         """The types that the keywords allow. Here, ``number`` means only the numbers that are not integers."""
         types: frozenset[str] = self.keywords.get("type", ALL_TYPES)
         return types
+
+
+class Rule(NamedTuple):
+    """A value that satisfies ``guard`` must also satisfy ``then``."""
+
+    keyword: str
+    path: str
+    guard: Node
+    then: Node
 
 
 ANYTHING: Final = Node()
@@ -68,58 +115,103 @@ def build_graph(documents: Documents) -> Node:
 class _Builder:
     def __init__(self, documents: Documents) -> None:
         self._documents = documents
-        self._nodes: dict[int, Node] = {}
-        self._unfinished: list[tuple[Node, dict[str, Any], Any]] = []
+        self._anchors = Anchors(documents)
+        self._nodes: dict[tuple[int, Scope], Node] = {}
+        self._unfinished: list[tuple[Node, dict[str, Any], Any, Scope]] = []
 
     def build(self) -> Node:
-        root = self._node(self._documents.root, self._documents.registry.resolver(self._documents.address))
+        root = self._entered(self._documents.root, self._documents.registry.resolver(self._documents.address), frozenset())
         while self._unfinished:
             self._fill(*self._unfinished.pop())
         return root
 
-    def _node(self, schema: Any, resolver: Any) -> Node:
+    def _entered(self, schema: Any, resolver: Any, scope: Scope) -> Node:
+        """Return the node for a schema that may belong to another resource."""
+        return self._node(schema, resolver, self._anchors.enter(scope, resolver))
+
+    def _node(self, schema: Any, resolver: Any, scope: Scope) -> Node:
         if isinstance(schema, bool):
             return ANYTHING if schema else NOTHING
         if not isinstance(schema, dict):
             raise TypeError(schema)
-        if id(schema) not in self._nodes:
-            self._nodes[id(schema)] = node = Node(has_default="default" in schema)
-            self._unfinished.append((node, schema, resolver))
-        return self._nodes[id(schema)]
+        key = id(schema), scope
+        if key not in self._nodes:
+            if scope and len(self._nodes) * len(scope) > _DYNAMIC_NODES_MAX:
+                return Node({"opaque": {"$dynamicRef": object()}})
+            self._nodes[key] = node = Node(has_default="default" in schema)
+            self._unfinished.append((node, schema, resolver, scope))
+        return self._nodes[key]
 
-    def _fill(self, node: Node, original: dict[str, Any], resolver: Any) -> None:
-        specification = specification_with(address_of(self._documents.draft_of(original)))
+    def _fill(self, node: Node, original: dict[str, Any], resolver: Any, scope: Scope) -> None:
+        specification = self._anchors.specification_of(original)
 
         def child(inner: Any) -> Node:
-            return self._node(inner, resolver.in_subresource(specification.create_resource(inner)) if isinstance(inner, dict) else resolver)
+            inside = resolver.in_subresource(specification.create_resource(inner)) if isinstance(inner, dict) else resolver
+            return self._node(inner, resolver, scope) if inside is resolver else self._entered(inner, inside, scope)
 
-        schema = dict(self._documents.keywords_of(original))
-        if isinstance(schema.get("items"), list):
-            schema["prefixItems"], schema["items"] = schema["items"], schema.get("additionalItems", True)
+        schema = self._validation_keywords(original)
         node.keywords = keywords = _plain_keywords(schema)
-        for keyword in ("items", "additionalProperties", "propertyNames", "contains", "not"):
-            if keyword in schema:
-                keywords[keyword] = child(schema[keyword])
+        keywords |= {keyword: child(schema[keyword]) for keyword in _ONE_SUBSCHEMA if keyword in schema}
         if "prefixItems" in schema:
             keywords["prefixItems"] = [child(inner) for inner in schema["prefixItems"]]
         for keyword in ("properties", "patternProperties"):
             if keyword in schema:
                 keywords[keyword] = {name: child(inner) for name, inner in schema[keyword].items()}
-        for keyword in ("dependencies", "dependentRequired", "dependentSchemas"):
-            for name, inner in schema.get(keyword, {}).items():
-                names = [inner] if isinstance(inner, str) else inner
-                part = Node(_plain_keywords({"required": names})) if isinstance(names, list) else child(inner)
-                keywords.setdefault("dependentSchemas", {}).setdefault(name, Node()).parts.append(part)
+        if rules := _rules(schema, child):
+            keywords["rules"] = rules
+        if opaque := _opaque_keywords(schema):
+            keywords["opaque"] = opaque
         node.parts = [child(inner) for inner in schema.get("allOf", ())]
-        node.parts += [Node({"anyOf": [child(inner) for inner in schema[keyword]]}) for keyword in ("anyOf", "oneOf") if keyword in schema]
-        for keyword in ("$ref", "$dynamicRef", "$recursiveRef"):
+        for keyword in ("anyOf", "oneOf"):
             if keyword in schema:
-                target = resolver.lookup(schema[keyword])
-                node.parts.append(self._node(target.contents, target.resolver))
-        # The compatibility check ignores these keywords, but any references inside them must still be valid.
-        for keyword in ("if", "then", "else", "unevaluatedProperties", "unevaluatedItems"):
-            if isinstance(schema.get(keyword), dict):
-                child(schema[keyword])
+                node.parts.append(Node({"anyOf": [child(inner) for inner in schema[keyword]], "exclusive": keyword == "oneOf"}))
+        for keyword in _REFERENCES:
+            if keyword in schema:
+                target = resolver.lookup(schema[keyword]) if keyword == "$ref" else dynamic_target(schema[keyword], resolver, scope)
+                node.parts.append(self._entered(target.contents, target.resolver, scope))
+
+    def _validation_keywords(self, original: dict[str, Any]) -> dict[str, Any]:
+        """Return the keywords that validate in the schema's draft. All others are annotations."""
+        known = self._documents.draft_of(original).VALIDATORS
+        keywords = self._documents.keywords_of(original)
+        schema = {keyword: value for keyword, value in keywords.items() if _LISTED_WITH.get(keyword, keyword) in known}
+        if isinstance(schema.get("items"), list):
+            schema["prefixItems"] = schema.pop("items")
+            if "additionalItems" in schema:
+                schema["items"] = schema["additionalItems"]
+        if "required" not in known:
+            # In draft 3, each property states whether it is required.
+            schema["required"] = [name for name, inner in schema.get("properties", {}).items() if inner.get("required")]
+        return schema
+
+
+def _rules(schema: dict[str, Any], child: Callable[[Any], Node]) -> list[Rule]:
+    rules = []
+    if "if" in schema:
+        guard = child(schema["if"])
+        rules.append(Rule("then", "", guard, child(schema.get("then", True))))
+        rules.append(Rule("else", "", Node({"not": guard}), child(schema.get("else", True))))
+    for keyword in _DEPENDENCIES:
+        for name, inner in schema.get(keyword, {}).items():
+            names = [inner] if isinstance(inner, str) else inner
+            then = Node(_plain_keywords({"required": names})) if isinstance(names, list) else child(inner)
+            rules.append(Rule("dependencies", f".{name}", Node(_plain_keywords({"type": "object", "required": [name]})), then))
+    return rules
+
+
+def _opaque_keywords(schema: dict[str, Any]) -> dict[str, Hashable]:
+    opaque = {keyword: value for keyword, value in schema.items() if keyword not in _UNDERSTOOD}
+    # Draft 3 allows subschemas as types.
+    if isinstance(schema.get("type"), list) and any(isinstance(name, dict) for name in schema["type"]):
+        opaque["type"] = schema["type"]
+    # The target of a reference may have changed, so a value that contains one equals no other value.
+    return {keyword: object() if _has_reference(value) else identity_of(value) for keyword, value in opaque.items()}
+
+
+def _has_reference(value: Any) -> bool:
+    if isinstance(value, dict):
+        return any(key in _REFERENCES or _has_reference(inner) for key, inner in value.items())
+    return isinstance(value, list) and any(map(_has_reference, value))
 
 
 def _plain_keywords(schema: dict[str, Any]) -> dict[str, Any]:
@@ -130,11 +222,13 @@ def _plain_keywords(schema: dict[str, Any]) -> dict[str, Any]:
         if isinstance(keywords.get(exclusive), bool) and keywords.pop(exclusive) and inclusive in keywords:
             keywords[exclusive] = keywords.pop(inclusive)
     if "const" in schema:
-        keywords["enum"] = [schema["const"]]
-    if isinstance(schema.get("required"), list):
+        keywords["enum"] = [
+            value for value in keywords.get("enum", [schema["const"]]) if identity_of(value) == identity_of(schema["const"])
+        ]
+    if isinstance(schema.get("required"), list) and schema["required"]:
         keywords["required"] = frozenset(map(str, schema["required"]))
     declared = schema.get("type", "any")
-    # Draft 3 also allows "any" and subschemas as types.
+    # Draft 3 also allows "any" and subschemas as types. The subschemas are opaque.
     types = frozenset("any" if isinstance(name, dict) else name for name in (declared if isinstance(declared, list) else [declared]))
     if not types <= ALL_TYPES | {"any"}:
         raise ValueError(declared)

@@ -8,6 +8,7 @@ import pytest
 from kafkalab.registry.schemas import CompatibilityLevel, InvalidSchema, check_compatibility, comparison, parse_schema
 
 TEXT, INTEGER, NUMBER, NULL = ({"type": name} for name in ("string", "integer", "number", "null"))
+HAS_A, HAS_B = {"required": ["a"]}, {"required": ["b"]}
 
 
 def schema(document, **references):
@@ -22,8 +23,16 @@ def closed(**properties):
     return opened(**properties) | {"additionalProperties": False}
 
 
-def problems(old, new):
-    return [(found.path, found.kind) for found in check_compatibility(CompatibilityLevel.BACKWARD, new, [(1, old)])]
+def sealed(**properties):
+    return opened(**properties) | {"unevaluatedProperties": False}
+
+
+def modern(document):
+    return schema({"$schema": "https://json-schema.org/draft/2020-12/schema"} | document)
+
+
+def problems(old, new, **options):
+    return [(found.path, found.kind) for found in check_compatibility(CompatibilityLevel.BACKWARD, new, [(1, old)], **options)]
 
 
 def test_canonical_and_normalized_text():
@@ -69,6 +78,166 @@ def test_canonical_and_normalized_text():
 def test_loosening_is_compatible_and_tightening_is_not(loose, strict, path, kind):
     assert problems(schema(strict), schema(loose)) == []
     assert problems(schema(loose), schema(strict)) == [(path, kind)]
+
+
+@pytest.mark.parametrize(
+    ("loose", "strict", "path", "kind"),
+    [
+        (sealed(a=TEXT, b=TEXT), sealed(a=TEXT), "b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL"),
+        (sealed(a=TEXT, b=TEXT), closed(a=TEXT), "b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL"),
+        (opened(), sealed(), "", "UNEVALUATED_PROPERTIES_NARROWED"),
+        ({"unevaluatedProperties": NUMBER}, {"unevaluatedProperties": INTEGER}, "*", "TYPE_NARROWED"),
+        *(
+            (sealed(b=TEXT) | around, sealed() | around, "b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL")
+            for around in (
+                {"allOf": [opened(a=TEXT)]},
+                {"oneOf": [opened(a=TEXT) | HAS_A, opened(c=TEXT) | {"required": ["c"]}]},
+                {"if": HAS_A, "then": opened(a=TEXT), "else": opened(c=TEXT)},
+                {"dependentSchemas": {"a": opened(a=TEXT)}},
+            )
+        ),
+        (
+            *(sealed(a=TEXT) | {"if": HAS_A, "then": then} for then in (opened(b=TEXT), opened())),
+            "b",
+            "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL",
+        ),
+        (*({"prefixItems": [TEXT] * count, "unevaluatedItems": False} for count in (2, 1)), "[1]", "TYPE_CHANGED"),
+        (*({"contains": TEXT, "unevaluatedItems": kind} for kind in (INTEGER, False)), "[]", "TYPE_CHANGED"),
+        ({}, {"if": HAS_A, "then": HAS_B}, "", "THEN_NARROWED"),
+        ({"if": HAS_A, "then": HAS_B}, {"if": HAS_A, "then": HAS_B, "else": HAS_B}, "", "ELSE_NARROWED"),
+        (*({"if": opened(a=kind), "then": HAS_B} for kind in (INTEGER, NUMBER)), "", "THEN_NARROWED"),
+        (*({"if": opened(a=kind), "else": HAS_B} for kind in (NUMBER, INTEGER)), "", "ELSE_NARROWED"),
+        (
+            *({"if": HAS_A, "then": {"$ref": "#/$defs/b"}, "$defs": {"b": opened(b=kind)}} for kind in (NUMBER, INTEGER)),
+            "",
+            "THEN_NARROWED",
+        ),
+        ({"contains": NUMBER}, {"contains": INTEGER}, "", "CONTAINS_NARROWED"),
+        ({"contains": TEXT}, {"contains": TEXT, "minContains": 3}, "", "MIN_CONTAINS_NARROWED"),
+        ({"contains": TEXT, "minContains": 0}, {"contains": TEXT}, "", "MIN_CONTAINS_NARROWED"),
+        ({"contains": TEXT}, {"contains": TEXT, "maxContains": 3}, "", "MAX_CONTAINS_NARROWED"),
+        (*({"contains": kind, "minContains": 0, "maxContains": 1} for kind in (INTEGER, NUMBER)), "", "MAX_CONTAINS_NARROWED"),
+        ({"dependentRequired": {"a": ["b"]}}, {"dependentRequired": {"a": ["b", "c"]}}, "a", "DEPENDENCIES_NARROWED"),
+        (*({"dependentSchemas": {"a": opened(b=kind)}} for kind in (NUMBER, INTEGER)), "a", "DEPENDENCIES_NARROWED"),
+        (*({"propertyNames": {"maxLength": length}} for length in (9, 8)), "", "PROPERTY_NAMES_NARROWED"),
+        (*({"$ref": "#/$defs/a", "$defs": {"a": TEXT}, "maxLength": length} for length in (9, 8)), "", "MAX_LENGTH_NARROWED"),
+        (*({"$ref": "#a", "$defs": {"x": {"$anchor": "a"} | kind}} for kind in (NUMBER, INTEGER)), "", "TYPE_NARROWED"),
+        ({"anyOf": [HAS_A, HAS_B]}, {"oneOf": [HAS_A, HAS_B]}, "", "COMBINED_TYPE_CHANGED"),
+        ({"const": 1}, {"const": 1, "enum": [2]}, "", "TYPE_CHANGED"),
+        (*(closed() | {"patternProperties": dict.fromkeys(names, TEXT)} for names in (["^x_", "^y_"], ["^x_"])), "/^y_/", "TYPE_CHANGED"),
+        *(
+            ({"$schema": "draft-07"} | keywords, keywords, path, kind)
+            for keywords, path, kind in (
+                (sealed(), "", "UNEVALUATED_PROPERTIES_NARROWED"),
+                ({"prefixItems": [TEXT]}, "[0]", "TYPE_NARROWED"),
+                ({"contains": TEXT, "minContains": 2}, "", "MIN_CONTAINS_NARROWED"),
+                ({"$ref": "#/$defs/a", "$defs": {"a": TEXT}, "maxLength": 1}, "", "MAX_LENGTH_NARROWED"),
+            )
+        ),
+        (*({"$schema": "draft-03"} | opened(a={"required": flag}) for flag in (False, True)), "a", "REQUIRED_ATTRIBUTE_ADDED"),
+    ],
+)
+def test_the_keywords_of_each_draft_are_compared(loose, strict, path, kind):
+    loose, strict = modern(loose), modern(strict)
+    assert problems(strict, loose) == []
+    assert problems(loose, strict) == [(path, kind)]
+
+
+@pytest.mark.parametrize(
+    ("draft", "anchor", "reference"),
+    [("2020-12", {"$dynamicAnchor": "node"}, {"$dynamicRef": "#node"}), ("2019-09", {"$recursiveAnchor": True}, {"$recursiveRef": "#"})],
+)
+def test_a_dynamic_reference_leads_to_the_outermost_anchor(draft, anchor, reference):
+    tree = {"$id": "tree"} | anchor | opened(child=reference)
+    root = {"$schema": draft, "$id": "https://shop.example/root", "$ref": "tree", "$defs": {"tree": tree}} | HAS_A
+    only_root, every_node = schema(root), schema(root | anchor)
+    assert problems(every_node, only_root) == []
+    assert problems(only_root, every_node)[0] == ("child.a", "REQUIRED_ATTRIBUTE_ADDED")
+
+
+def test_a_generic_schema_is_compared_for_each_of_its_uses():
+    generic = {"$id": "list", "items": {"$dynamicRef": "#item"}, "$defs": {"item": {"$dynamicAnchor": "item"}}}
+
+    def lists(**kinds):
+        uses = {name: {"$id": name, "$ref": "list", "$defs": {"item": {"$dynamicAnchor": "item"} | kind}} for name, kind in kinds.items()}
+        return modern({"$id": "https://shop.example/root", "$defs": {"list": generic}} | opened(**uses))
+
+    assert problems(lists(a=NUMBER, b=NUMBER), lists(a=INTEGER, b=NUMBER)) == [("a[]", "TYPE_NARROWED")]
+    assert problems(lists(a=NUMBER, b=NUMBER), lists(a=NUMBER, b=INTEGER)) == [("b[]", "TYPE_NARROWED")]
+
+
+@pytest.mark.parametrize(("keyword", "first", "second"), [("divisibleBy", 2, 3), ("extends", [TEXT], [NULL]), ("type", [TEXT], [NULL])])
+def test_a_keyword_that_is_not_understood_may_only_stay_or_go(keyword, first, second):
+    old = schema({"$schema": "draft-03", keyword: first, "maxLength": 1})
+    assert problems(old, schema({"$schema": "draft-03", keyword: first})) == []
+    assert problems(old, schema({"$schema": "draft-03"})) == []
+    assert problems(old, schema({"$schema": "draft-03", keyword: second})) == [("", "KEYWORD_NOT_COMPARED")]
+
+
+def test_a_reference_inside_a_keyword_that_is_not_understood_counts_as_a_change():
+    old, new = (schema({"$schema": "draft-03", "extends": [{"$ref": "a.json"}]}, a=kind) for kind in (NUMBER, INTEGER))
+    assert problems(old, new) == [("", "KEYWORD_NOT_COMPARED")]
+
+
+def test_a_new_pattern_is_compared_with_the_patterns_that_it_overlaps():
+    old, new = (schema(closed() | {"patternProperties": {"^x": NUMBER} | more}) for more in ({}, {"^x_": INTEGER}))
+    assert problems(old, new) == [("/^x_/", "TYPE_NARROWED")]
+
+
+def test_a_draft_7_schema_may_have_ids_in_defs():
+    old, new = (schema(opened(a={"$ref": "#/$defs/a"}) | {"$defs": {"a": opened(b={"$id": "b"} | kind)}}) for kind in (NUMBER, INTEGER))
+    assert problems(old, new) == [("a.b", "TYPE_NARROWED")]
+
+
+def test_a_pattern_that_cannot_be_compiled_is_not_ignored():
+    assert problems(schema(closed(a=TEXT)), schema(closed(a=TEXT) | {"patternProperties": {"\\p{Nope}": NULL}})) == [("", "TOO_COMPLEX")]
+
+
+def test_annotations_are_harmless():
+    notes = {"title": "A", "$comment": "B", "deprecated": True, "examples": [1], "format": "date", "contentEncoding": "base64", "x-tag": 1}
+    plain, annotated = (modern(sealed(a=TEXT | more) | {"if": HAS_A | more, "then": HAS_B} | more) for more in ({}, notes))
+    assert check_compatibility(CompatibilityLevel.FULL, plain, [(1, annotated)]) == []
+
+
+def test_a_part_of_a_composed_schema_counts_as_open():
+    old, new = (modern(sealed() | {"allOf": [part]}) for part in (opened(a=TEXT), opened(a=TEXT, b=TEXT)))
+    assert problems(old, new) == [("b", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL")]
+    assert problems(new, old) == [("b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL")]
+
+
+def test_a_failed_union_branch_leaves_no_assumption_behind():
+    def document(kind, first):
+        definitions = {"a": opened(b={"$ref": "#/$defs/b"}, size=kind), "b": opened(a={"$ref": "#/$defs/a"})}
+        return schema(opened(first=first, second={"$ref": "#/$defs/b"}) | {"$defs": definitions})
+
+    old, new = document(NUMBER, {"$ref": "#/$defs/a"}), document(INTEGER, {"anyOf": [{"$ref": "#/$defs/a"}, True]})
+    assert problems(old, new) == [("second.a.size", "TYPE_NARROWED")]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_allowed"),
+    [
+        (opened(), opened(a=TEXT), True),
+        (opened(), opened(a=TEXT | {"default": ""}) | HAS_A, True),
+        (closed(a=TEXT), closed(), True),
+        (sealed(a=TEXT), sealed(), True),
+        (opened(a=TEXT), closed(), True),
+        (opened(), sealed(), True),
+        (opened(), opened() | {"additionalProperties": TEXT}, True),
+        (opened(), opened(a=TEXT) | HAS_A, False),
+        (opened(a=NUMBER), opened(a=INTEGER), False),
+        (opened(a={}), opened(a=TEXT), False),
+        (opened(a=TEXT), opened(a=False), False),
+        (opened() | {"additionalProperties": NUMBER}, opened(a=TEXT) | {"additionalProperties": NUMBER}, False),
+        (*(opened() | {"additionalProperties": kind} for kind in (NUMBER, INTEGER)), False),
+        (*({"allOf": [opened(a=TEXT), opened(b=kind)]} for kind in (NUMBER, INTEGER)), False),
+        ({"type": "array"}, {"type": "array", "prefixItems": [TEXT]}, False),
+    ],
+)
+def test_the_lenient_policy_allows_adding_and_removing_properties(old, new, is_allowed):
+    old, new = modern(old), modern(new)
+    assert problems(old, new) != []
+    assert (problems(old, new, lenient=True) == []) is is_allowed
 
 
 @pytest.mark.parametrize(
@@ -132,6 +301,15 @@ def test_a_large_union_is_compared_in_linear_time(monkeypatch):
     monkeypatch.setattr(comparison, "STEPS_MAX", 5000)
     events = [opened(kind={"const": number}) for number in range(100)]
     assert problems(schema({"oneOf": events[1:]}), schema({"oneOf": events})) == []
+
+
+def test_a_large_union_with_unevaluated_properties_is_compared(monkeypatch):
+    monkeypatch.setattr(comparison, "STEPS_MAX", 10_000)
+    old, new = (
+        modern(sealed() | {"oneOf": [opened(kind={"const": number}, **{f"p{number}": kind}) for number in range(40)]})
+        for kind in (INTEGER, NUMBER)
+    )
+    assert problems(old, new) == []
 
 
 def test_an_exponential_comparison_is_abandoned(monkeypatch):
