@@ -12,8 +12,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.control.web.listener import HttpListener, bind_failure
-from kafkalab.engine.common.endpoints import LOOPBACK, is_loopback
+from kafkalab.control.web.listener import HttpListener, bind_failure, failed_address
+from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
 from kafkalab.lab.data_dir.registry_state import RegistryState, read_registry_state, write_registry_state
@@ -61,7 +61,7 @@ class RegistryService:
         options = cluster.options
         saved = (read_registry_state(options.data_dir) if options.data_dir else None) or RegistryState()
         self._is_due = saved.enabled if options.schema_registry is None else options.schema_registry
-        self._host = (options.schema_registry_host or LOOPBACK).strip(" []")
+        self._host = (options.schema_registry_host or LOCALHOST).strip(" []")
         self._chosen_port = saved.port if options.schema_registry_port is None else options.schema_registry_port
         default_port = DEFAULT_PORT if options.port or (options.port is None and "listeners" in options.config) else 0
         self._port = default_port if self._chosen_port is None else self._chosen_port
@@ -153,9 +153,9 @@ class RegistryService:
     def _bind(self, port: int) -> HttpListener:
         try:
             return HttpListener(self._host, port)
-        except (OSError, TypeError) as e:
+        except (OSError, TypeError, ValueError) as e:
             text = translatable("The schema registry cannot listen on {host}, port {port}: {error}. Choose another port or host.")
-            raise HostError(text.format(host=self._host, port=port, error=bind_failure(e))) from e
+            raise HostError(text.format(host=failed_address(e, self._host), port=port, error=bind_failure(e))) from e
 
     def _close_listener(self) -> None:
         if self._listener is not None:
@@ -178,7 +178,12 @@ class RegistryService:
             names |= {self._host, socket.gethostname()}
         failures = FailureReporter(self.cluster.hub, identifies_processes=self.cluster.options.identify_processes)
         return create_app(
-            self._store, self.cluster.cluster_id, self.cluster.passwords, names, is_public=is_public, on_error=failures.report
+            self._store,
+            self.cluster.cluster_id,
+            self.cluster.passwords,
+            names,
+            is_public=is_public,
+            on_error=failures.report,
         )
 
     def _report(self) -> None:

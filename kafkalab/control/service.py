@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
-from kafkalab.control.web.listener import HttpListener, bind_failure
+from kafkalab.control.web.listener import HttpListener, bind_failure, failed_address
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.remote.host_facts import HostFacts
@@ -56,9 +56,9 @@ class ControlService:
         assert options is not None, "the control API is on"
         try:
             self.listener = HttpListener(options.host, options.port)
-        except (OSError, TypeError) as e:
+        except (OSError, TypeError, ValueError) as e:
             text = translatable("The control API cannot listen on {host}, port {port}: {error}. Change --control-port or --control-host.")
-            raise HostError(text.format(host=options.host, port=options.port, error=bind_failure(e))) from e
+            raise HostError(text.format(host=failed_address(e, options.host), port=options.port, error=bind_failure(e))) from e
         self.cluster: Final = cluster
         self.closing: Final = closing
         self.on_command: Final = on_command

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from kafkalab.engine.common.endpoints import LOOPBACK
+from kafkalab.engine.common.endpoints import LOCALHOST
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.plan.ports import PORT_MAX
@@ -17,7 +17,7 @@ class ControlOptions:
     :raises HostError: if the port is invalid.
     """
 
-    host: str = LOOPBACK
+    host: str = LOCALHOST
     port: int = 0
     """The port to listen on, or 0 to pick a free port."""
     name: str = ""

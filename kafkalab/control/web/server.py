@@ -9,6 +9,7 @@ import asyncio
 import logging
 import socket
 import threading
+from collections.abc import Sequence
 from typing import Any, Final
 
 import uvicorn
@@ -126,15 +127,15 @@ class _Server(uvicorn.Server):
         return record.thread != self._thread_id or (record.levelno >= logging.ERROR and not self.force_exit)
 
 
-def run_server(app: ASGIApp, listening: socket.socket, stop: socket.socket) -> None:
-    """Serve an application on a listening socket until ``stop`` becomes readable."""
+def run_server(app: ASGIApp, listening: Sequence[socket.socket], stop: socket.socket) -> None:
+    """Serve an application on listening sockets until ``stop`` becomes readable."""
     server = _Server(app, stop)
     for name in _LOGGERS:
         logging.getLogger(name).addFilter(server.should_log)
     try:
         # Specify the event loop class explicitly, because the process may have installed another event loop policy, such as Qt's.
         with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as runner:
-            runner.run(server.serve([listening]))
+            runner.run(server.serve(list(listening)))
     finally:
         for name in _LOGGERS:
             logging.getLogger(name).removeFilter(server.should_log)

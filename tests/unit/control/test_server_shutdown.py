@@ -27,6 +27,6 @@ def test_a_connection_accepted_during_shutdown_is_closed(iterations):
             trigger.send(b"x")
 
         first.sendall(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")
-        run_server(app, listening, stop)
+        run_server(app, [listening], stop)
         with suppress(ConnectionError):
             assert late.recv(1) == b""
