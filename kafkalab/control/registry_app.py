@@ -18,6 +18,7 @@ from kafkalab.control.web.guards import Guard, read_body
 from kafkalab.control.web.server import CONNECTIONS_MAX
 from kafkalab.control.web.threads import CallThreads
 from kafkalab.registry.errors import Code, RegistryError
+from kafkalab.registry.notices import Notice
 from kafkalab.registry.rest import RestApi
 from kafkalab.registry.store import Store
 
@@ -35,6 +36,7 @@ def create_app(
     *,
     is_public: bool,
     on_error: Callable[[Request, RegistryError], None] = lambda request, error: None,
+    on_notice: Callable[[Request, Notice], None] = lambda request, notice: None,
 ) -> ASGIApp:
     """Create the application.
 
@@ -42,6 +44,7 @@ def create_app(
     :param names: the host names that clients may use, in addition to loopback.
     :param is_public: whether other machines and containers can connect.
     :param on_error: called on a worker thread before an error response is sent.
+    :param on_notice: called on a worker thread for each part of a request that is not handled as in Confluent's registry.
     """
     api = RestApi(store, cluster_id)
     # Reads have a separate concurrency limit, so that they are not blocked by writes that are waiting for the brokers.
@@ -50,7 +53,7 @@ def create_app(
     def respond(request: Request, body: bytes) -> Response:
         try:
             # The raw path is needed, because a subject can contain an encoded slash.
-            result = api.handle(request.method, request.scope["raw_path"], request.query_params, body)
+            result = api.handle(request.method, request.scope["raw_path"], request.query_params, body, partial(on_notice, request))
         except RegistryError as e:
             on_error(request, e)
             raise

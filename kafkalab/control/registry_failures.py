@@ -1,4 +1,4 @@
-"""Emits telemetry events for rejected schemas and unknown schema ids. Each event identifies the client application."""
+"""Emits telemetry events for rejected schemas, unknown schema ids and the registry's notices. Each event identifies the client."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 import threading
 import time
 from contextlib import suppress
+from http import HTTPStatus
 from queue import Empty, SimpleQueue
 from typing import Final
 from urllib.parse import unquote
@@ -19,9 +20,10 @@ from kafkalab.engine.server.applications.identification import LOOKUP_TIMEOUT_S
 from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, ClientIdentity, fallback_name, is_built_in
-from kafkalab.engine.telemetry.schema_failures import SchemaNotFound, SchemaRejected
+from kafkalab.engine.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.records.formats.schema import brief
 from kafkalab.registry.errors import Code, RegistryError
+from kafkalab.registry.notices import Notice, Tolerated
 from kafkalab.registry.subjects import IncompatibleSchema
 
 WINDOW_S: Final = 30.0
@@ -62,6 +64,16 @@ class FailureReporter:
             if self._is_within_limit(error.code, subject):
                 client = self._identify(request)._asdict()
                 self._hub.emit(SchemaNotFound(at_ms=now_ms, node_id=-1, subject=subject, schema_id=match[1].lower(), **client))
+
+    def report_notice(self, request: Request, notice: Notice) -> None:
+        """Emit a telemetry event for a request that Confluent's registry would have handled differently."""
+        subject, now_ms = notice.subject[:NAME_LENGTH_MAX], time.time() * 1000
+        if self._is_within_limit(HTTPStatus.OK, subject):
+            client = self._identify(request)._asdict()
+            if isinstance(notice, Tolerated):
+                self._hub.emit(SchemaTolerated(at_ms=now_ms, node_id=-1, subject=subject, detail=notice.reason, **client))
+            else:
+                self._hub.emit(RegistryOptionIgnored(at_ms=now_ms, node_id=-1, subject=subject, option=brief(notice.name), **client))
 
     def _is_within_limit(self, code: int, subject: str) -> bool:
         with self._lock:

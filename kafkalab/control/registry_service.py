@@ -184,6 +184,7 @@ class RegistryService:
             names,
             is_public=is_public,
             on_error=failures.report,
+            on_notice=failures.report_notice,
         )
 
     def _report(self) -> None:

@@ -5,19 +5,27 @@ from __future__ import annotations
 import threading
 from collections import deque
 from functools import lru_cache
-from typing import Final
+from typing import TYPE_CHECKING, Final, cast
 
 from msgspec.structs import replace
 
-from kafkalab.registry.entries import Content, Reference, Version
+from kafkalab.registry.entries import AVRO, Content, Reference, Version
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.schemas import InvalidSchema, ParsedSchema, SchemaType, parse_schema
 from kafkalab.registry.state import State
 
+if TYPE_CHECKING:
+    from kafkalab.registry.schemas.avro_schema import AvroSchema
+
 REFERENCES_MAX: Final = 500
 CACHED_MAX: Final = 256
+FINGERPRINTS_MAX: Final = 4096
+"""More fingerprints than parsed schemas are cached, because a lookup can need one for every version of a subject."""
 _parsers: Final = threading.Semaphore(4)
 """Limits concurrent parsing, because parsing Protobuf text starts a compiler process."""
+
+_Texts = tuple[tuple[str, str], ...]
+"""The name and text of each referenced schema."""
 
 
 def parse(state: State, content: Content) -> ParsedSchema:
@@ -27,24 +35,17 @@ def parse(state: State, content: Content) -> ParsedSchema:
     """
     if content.schema_type not in list(SchemaType):
         raise invalid_schema(f"The schemaType must be one of {', '.join(SchemaType)}.")
-    texts: dict[str, str] = {}
-    waiting = deque(content.references)
-    while waiting:
-        reference = waiting.popleft()
-        if reference.name not in texts:
-            target = _resolve(state, reference, deleted=True).content
-            if target.schema_type != content.schema_type:
-                raise invalid_schema(
-                    f"The reference '{reference.name}' has the schema type {target.schema_type}, but {content.schema_type} is required."
-                )
-            texts[reference.name] = target.schema
-            waiting += target.references
-        if len(texts) > REFERENCES_MAX:
-            raise invalid_schema(f"The schema has more than {REFERENCES_MAX} references.")
-    try:
-        return _parse(SchemaType(content.schema_type), content.schema, tuple(texts.items()))
-    except InvalidSchema as e:
-        raise invalid_schema(str(e)) from e
+    return _parse(SchemaType(content.schema_type), content.schema, _referenced_texts(state, content))
+
+
+def avro_fingerprint(state: State, content: Content) -> bytes:
+    """Return a digest that is equal for Avro schemas that define the same types."""
+    return _avro_fingerprint(content.schema, _referenced_texts(state, content))
+
+
+def violation(state: State, content: Content) -> str:
+    """Return the reason why ``validateNewSchemas`` rejects a schema, or an empty string. Only Avro has such checks."""
+    return cast("AvroSchema", parse(state, content)).violation() if content.schema_type == AVRO else ""
 
 
 def canonicalize(state: State, content: Content, *, normalize: bool) -> Content:
@@ -70,6 +71,24 @@ def invalid_schema(reason: str) -> RegistryError:
     return RegistryError(Code.INVALID_SCHEMA, f"Invalid schema: {reason}")
 
 
+def _referenced_texts(state: State, content: Content) -> _Texts:
+    texts: dict[str, str] = {}
+    waiting = deque(content.references)
+    while waiting:
+        reference = waiting.popleft()
+        if reference.name not in texts:
+            target = _resolve(state, reference, deleted=True).content
+            if target.schema_type != content.schema_type:
+                raise invalid_schema(
+                    f"The reference '{reference.name}' has the schema type {target.schema_type}, but {content.schema_type} is required."
+                )
+            texts[reference.name] = target.schema
+            waiting += target.references
+        if len(texts) > REFERENCES_MAX:
+            raise invalid_schema(f"The schema has more than {REFERENCES_MAX} references.")
+    return tuple(texts.items())
+
+
 def _resolve(state: State, reference: Reference, *, deleted: bool) -> Version:
     try:
         return state.version(reference.subject, reference.version, deleted=deleted and reference.version > 0)
@@ -80,6 +99,14 @@ def _resolve(state: State, reference: Reference, *, deleted: bool) -> Version:
 
 
 @lru_cache(maxsize=CACHED_MAX)
-def _parse(schema_type: SchemaType, text: str, references: tuple[tuple[str, str], ...]) -> ParsedSchema:
-    with _parsers:
-        return parse_schema(schema_type, text, dict(references))
+def _parse(schema_type: SchemaType, text: str, references: _Texts) -> ParsedSchema:
+    try:
+        with _parsers:
+            return parse_schema(schema_type, text, dict(references))
+    except InvalidSchema as e:
+        raise invalid_schema(str(e)) from e
+
+
+@lru_cache(maxsize=FINGERPRINTS_MAX)
+def _avro_fingerprint(text: str, references: _Texts) -> bytes:
+    return cast("AvroSchema", _parse(SchemaType.AVRO, text, references)).fingerprint()

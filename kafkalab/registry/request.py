@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from http import HTTPStatus
 from typing import Final, TypeVar
+from uuid import UUID
 
 import msgspec
 
+from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.registry.entries import AVRO, LATEST, NUMBER_MAX, Content, Json, without_nulls
 from kafkalab.registry.errors import Code, RegistryError
+from kafkalab.registry.notices import Notice
 from kafkalab.registry.parsing import invalid_schema
 
 T = TypeVar("T")
@@ -27,11 +30,13 @@ class Request:
     """One request. Its methods raise :class:`RegistryError` for invalid input, and unknown parameters are ignored.
 
     :param path: the decoded values of the route's placeholders.
+    :param notify: tells the user that the request was not handled as in Confluent's registry.
     """
 
     path: Mapping[str, str]
     query: Mapping[str, str]
     body: bytes
+    notify: Callable[[Notice], object] = lambda notice: None
 
     @property
     def subject(self) -> str:
@@ -54,6 +59,14 @@ class Request:
             )
         return number
 
+    @property
+    def guid(self) -> str | None:
+        """The ``guid`` parameter, in its standard form."""
+        try:
+            return str(UUID(self.query["guid"])) if "guid" in self.query else None
+        except ValueError:
+            raise RegistryError(HTTPStatus.BAD_REQUEST, "The parameter 'guid' must be a UUID.") from None
+
     def flag(self, name: str) -> bool:
         """Whether a boolean query parameter is true. Python clients send the value as ``True``, so that spelling is accepted too."""
         return self.query.get(name, "").lower() == "true"
@@ -68,13 +81,18 @@ class Request:
     @cached_property
     def json(self) -> Json:
         """The JSON fields in the request body, with null fields removed."""
+        return without_nulls(self.json_with_nulls)
+
+    @cached_property
+    def json_with_nulls(self) -> Json:
+        """The JSON fields in the request body, which can be in any Unicode encoding."""
         try:
-            fields = msgspec.json.decode(self.body, type=Json)
+            fields = msgspec.json.decode(as_utf8(self.body), type=Json)
         except (msgspec.MsgspecError, ValueError, RecursionError) as e:
             raise RegistryError(HTTPStatus.BAD_REQUEST, f"The request body must be a JSON object: {e}") from None
         if _exceeds_depth(fields, DEPTH_MAX):
             raise RegistryError(HTTPStatus.BAD_REQUEST, "The request body is nested too deeply.")
-        return without_nulls(fields)
+        return fields
 
     @property
     def content(self) -> Content:

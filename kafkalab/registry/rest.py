@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from http import HTTPStatus
 from typing import Any, Final, TypeVar
 from urllib.parse import unquote_to_bytes
 
 from kafkalab.registry import settings, subjects
+from kafkalab.registry.config import Config
 from kafkalab.registry.entries import LATEST, Json, Version
 from kafkalab.registry.errors import Code, RegistryError
+from kafkalab.registry.notices import Ignored, Notice, ignored_configs, ignored_fields, ignored_parameters
 from kafkalab.registry.parsing import parse
 from kafkalab.registry.request import Request, parse_integer
 from kafkalab.registry.schemas import SchemaType
+from kafkalab.registry.state import DEFAULT_CONTEXT
 from kafkalab.registry.store import Store
 
 Handler = TypeVar("Handler", bound=Callable[..., Any])
@@ -20,7 +23,6 @@ Handler = TypeVar("Handler", bound=Callable[..., Any])
 ROUTES: Final[dict[tuple[str, ...], dict[str, Callable[[RestApi, Request], object]]]] = {}
 """The handlers, keyed by path segments and then by method. A segment in braces is a placeholder."""
 _ALL_CONTEXTS: Final = ":*:"
-_DEFAULT_CONTEXT: Final = ":.:"
 
 
 def _route(method: str, *paths: str) -> Callable[[Handler], Handler]:
@@ -39,10 +41,13 @@ class RestApi:
         self._store = store
         self._cluster_id = cluster_id
 
-    def handle(self, method: str, raw_path: bytes, query: Mapping[str, str], body: bytes) -> object:
+    def handle(
+        self, method: str, raw_path: bytes, query: Mapping[str, str], body: bytes, notify: Callable[[Notice], object] = lambda notice: None
+    ) -> object:
         """Handle a request and return the response body. A string is sent unchanged, and any other value is serialized as JSON.
 
         :param raw_path: the path before percent-decoding.
+        :param notify: called for each part of the request that is not handled as in Confluent's registry.
         :raises RegistryError: if the request fails.
         """
         try:
@@ -56,7 +61,12 @@ class RestApi:
             if (values := _match(pattern, segments)) is not None:
                 if (handler := handlers.get("GET" if method == "HEAD" else method)) is None:
                     raise RegistryError(HTTPStatus.METHOD_NOT_ALLOWED, f"This path supports only {', '.join(handlers)}.")
-                return handler(self, Request(values, query, body))
+                # An alias has its own config and mode, so those routes do not follow it.
+                if "subject" in values and "subjects" in pattern:
+                    values["subject"] = self._store.read().target_of(values["subject"])
+                request = Request(values, query, body, notify)
+                _note_ignored(request, ignored_parameters(query))
+                return handler(self, request)
         # Recent serializers first request /associations. When they receive this 404 response, they fall back to the subject TOPIC-key or
         # TOPIC-value.
         raise RegistryError(HTTPStatus.NOT_FOUND, "HTTP 404 Not Found")
@@ -66,7 +76,8 @@ class RestApi:
     @_route("GET", "/schemas/ids/{id}", "/schemas/guids/{guid}")
     def _get_schema(self, request: Request) -> Json:
         versions = self._versions_of_schema(request)
-        version = next((version for version in versions if version.subject == request.query.get("subject")), versions[0])
+        subject = self._store.read().target_of(request.query.get("subject", ""))
+        version = next((version for version in versions if version.subject == subject), versions[0])
         return self._describe(request, version) | ({"maxId": self._store.read().max_id} if request.flag("fetchMaxId") else {})
 
     @_route("GET", "/schemas/ids/{id}/schema")
@@ -85,10 +96,15 @@ class RestApi:
     @_route("GET", "/schemas")
     def _list_schemas(self, request: Request) -> list[Json]:
         state, first = self._store.read(), -1 if request.flag("latestOnly") else 0
-        versions = [
-            version for name in self._subjects(request) for version in _visible(request, state.versions(name, deleted=True))[first:]
+        aliases = self._aliases(request) if request.flag("aliases") else {}
+        names = sorted({*self._subjects(request), *aliases})
+        versions = [version for name in names for version in _visible(request, state.versions(name, deleted=True))[first:]]
+        if rule_type := request.query.get("ruleType"):
+            versions = [version for version in versions if rule_type in _rule_types(version)]
+        return [
+            self._describe(request, version) | ({"aliases": aliases[version.subject]} if version.subject in aliases else {})
+            for version in request.page(versions)
         ]
-        return [self._describe(request, version) for version in request.page(versions)]
 
     @_route("GET", "/schemas/types")
     def _list_types(self, request: Request) -> list[str]:
@@ -112,7 +128,10 @@ class RestApi:
 
     @_route("GET", "/subjects/{subject}/versions")
     def _list_versions(self, request: Request) -> list[int]:
-        versions = self._store.read().require_versions(request.subject, deleted=request.flag("deleted") or request.flag("deletedOnly"))
+        deleted = any(map(request.flag, ("deleted", "deletedOnly", "deletedAsNegative")))
+        versions = self._store.read().require_versions(request.subject, deleted=deleted)
+        if request.flag("deletedAsNegative"):
+            return request.page([-version.version if version.deleted else version.version for version in versions])
         return request.page([version.version for version in _visible(request, versions)])
 
     @_route("POST", "/subjects/{subject}/versions")
@@ -124,7 +143,10 @@ class RestApi:
             normalize=self._normalizes(request),
             schema_id=request.number("id"),
             number=request.number("version"),
+            guid=request.guid,
+            notify=request.notify,
         )
+        _note_ignored(request, ignored_fields(request.json))
         return self._describe(request, version)
 
     @_route("GET", "/subjects/{subject}/versions/{version}")
@@ -141,7 +163,8 @@ class RestApi:
 
     @_route("GET", "/subjects/{subject}/versions/{version}/referencedby")
     def _list_referrers(self, request: Request) -> list[int]:
-        return request.page(sorted({version.id for version in self._store.read().referrers(self._version(request))}))
+        referrers = self._store.read().referrers(self._version(request), deleted=request.flag("deleted"))
+        return request.page(sorted({version.id for version in referrers}))
 
     @_route("POST", "/compatibility/subjects/{subject}/versions", "/compatibility/subjects/{subject}/versions/{version}")
     def _test_compatibility(self, request: Request) -> Json:
@@ -152,8 +175,15 @@ class RestApi:
             earlier = earlier[-1:] if request.version == LATEST else [version for version in earlier if version.version == request.version]
             if not earlier and request.version != LATEST:
                 raise RegistryError(Code.VERSION_NOT_FOUND, f"Version {request.version} not found.")
-        problems = subjects.incompatibilities(state, request.subject, request.content, earlier)
-        return {"is_compatible": not problems, **({"messages": list(map(str, problems))} if request.flag("verbose") else {})}
+        content, is_verbose = request.content, request.flag("verbose")
+        try:
+            messages = list(map(str, subjects.incompatibilities(state, request.subject, content, earlier)))
+        except RegistryError as error:
+            # A verbose check gives an invalid schema as the reason for its verdict.
+            if not is_verbose:
+                raise
+            messages = [str(error)]
+        return {"is_compatible": not messages, **({"messages": messages} if is_verbose else {})}
 
     # --- configs and modes -----------------------------------------------------------------------
 
@@ -163,7 +193,8 @@ class RestApi:
 
     @_route("PUT", "/config", "/config/{subject}")
     def _set_config(self, request: Request) -> Json:
-        settings.set_config(self._store, request.scope, request.json)
+        settings.set_config(self._store, request.scope, request.json_with_nulls)
+        _note_ignored(request, ignored_configs(request.json, request.scope))
         return request.json
 
     @_route("DELETE", "/config", "/config/{subject}")
@@ -182,7 +213,7 @@ class RestApi:
 
     @_route("DELETE", "/mode", "/mode/{subject}")
     def _delete_mode(self, request: Request) -> Json:
-        return {"mode": settings.delete_mode(self._store, request.scope)}
+        return {"mode": settings.delete_mode(self._store, request.scope, recursive=request.flag("recursive"))}
 
     # --- the server ------------------------------------------------------------------------------
 
@@ -192,7 +223,7 @@ class RestApi:
 
     @_route("GET", "/contexts")
     def _list_contexts(self, request: Request) -> list[str]:
-        return ["."]
+        return request.page(["."] if ".".startswith(request.query.get("contextPrefix", "")) else [])
 
     @_route("GET", "/v1/metadata/id")
     def _get_cluster_id(self, request: Request) -> Json:
@@ -213,15 +244,24 @@ class RestApi:
 
     def _subjects(self, request: Request) -> list[str]:
         state, deleted_only = self._store.read(), request.flag("deletedOnly")
-        prefix = request.query.get("subjectPrefix", "").removeprefix(_ALL_CONTEXTS).removeprefix(_DEFAULT_CONTEXT)
+        prefix = _subject_prefix(request)
         names = state.subjects(deleted=deleted_only or request.flag("deleted"))
         return [name for name in names if name.startswith(prefix) and not (deleted_only and state.versions(name))]
+
+    def _aliases(self, request: Request) -> dict[str, list[str]]:
+        """Return the aliases that start with the requested prefix, keyed by the subject that they stand for."""
+        state, prefix = self._store.read(), _subject_prefix(request)
+        aliases: dict[str, list[str]] = {}
+        for name in sorted(filter(None, state.configs.copy())):
+            if name.startswith(prefix) and (target := state.target_of(name)) != name:
+                aliases.setdefault(target, []).append(name)
+        return aliases
 
     def _version(self, request: Request) -> Version:
         return self._store.read().version(request.subject, request.version, deleted=request.flag("deleted"))
 
     def _normalizes(self, request: Request) -> bool:
-        return request.flag("normalize") or self._store.read().config(request.subject).get("normalize") is True
+        return request.flag("normalize") or Config.of(self._store.read().config(request.subject)).normalize
 
     def _describe(self, request: Request, version: Version) -> Json:
         return {**version.to_json(), "schema": self._text(request, version), **({"deleted": True} if version.deleted else {})}
@@ -238,10 +278,24 @@ def _match(pattern: Sequence[str], segments: Sequence[str]) -> dict[str, str] | 
     values = {}
     for expected, segment in zip(pattern, segments, strict=True):
         if expected.startswith("{") and segment:
-            values[expected.strip("{}")] = segment.removeprefix(_DEFAULT_CONTEXT)
+            values[expected.strip("{}")] = segment.removeprefix(DEFAULT_CONTEXT)
         elif expected != segment:
             return None
     return values
+
+
+def _note_ignored(request: Request, names: Iterable[str]) -> None:
+    for name in names:
+        request.notify(Ignored(request.scope or "", name))
+
+
+def _subject_prefix(request: Request) -> str:
+    return request.query.get("subjectPrefix", "").removeprefix(_ALL_CONTEXTS).removeprefix(DEFAULT_CONTEXT)
+
+
+def _rule_types(version: Version) -> list[object]:
+    lists = (rules for rules in (version.content.rule_set or {}).values() if isinstance(rules, list))
+    return [rule.get("type") for rules in lists for rule in rules if isinstance(rule, dict)]
 
 
 def _visible(request: Request, versions: list[Version]) -> list[Version]:

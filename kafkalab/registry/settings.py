@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from http import HTTPStatus
 
-from kafkalab.registry.entries import LEVEL_FIELD, MODES, Json, subject_entry
+from kafkalab.registry.entries import LEVEL_FIELD, MODES, Json, subject_entry, without_nulls
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.schemas import CompatibilityLevel
 from kafkalab.registry.state import State
@@ -13,7 +13,7 @@ from kafkalab.registry.subjects import check_subject, check_writable
 
 
 def get_config(state: State, subject: str | None, *, inherited: bool) -> Json:
-    """Return the config set on a subject. If ``inherited`` is true, missing fields are filled in from the global config."""
+    """Return the config set on a subject. If ``inherited`` is true, return the config that applies to the subject instead."""
     if inherited or subject is None:
         return state.config(subject)
     if (config := state.configs.get(subject)) is None:
@@ -22,20 +22,22 @@ def get_config(state: State, subject: str | None, *, inherited: bool) -> Json:
 
 
 def set_config(store: Store, subject: str | None, request: Json) -> None:
-    """Update the fields given in a request. The field for the compatibility level is named ``compatibility`` in the request, but has a
-    different name in the stored config.
+    """Update the fields given in a request, and remove those that are null. The field for the compatibility level is named
+    ``compatibility`` in the request, but has a different name in the stored config.
     """
     check_subject(subject)
     changes = dict(request)
-    if changes.keys() & {"compatibility", LEVEL_FIELD}:
-        level = changes[LEVEL_FIELD] = str(changes.pop("compatibility", changes.get(LEVEL_FIELD))).upper()
+    if "compatibility" in changes:
+        changes[LEVEL_FIELD] = changes.pop("compatibility")
+    if changes.get(LEVEL_FIELD) is not None:
+        level = changes[LEVEL_FIELD] = str(changes[LEVEL_FIELD]).upper()
         if level not in list(CompatibilityLevel):
             raise RegistryError(Code.INVALID_LEVEL, f"Invalid compatibility level. Use one of {', '.join(CompatibilityLevel)}.")
-    if not isinstance(changes.get("normalize", False), bool):
+    if not isinstance(changes.get("normalize"), bool | None):
         raise RegistryError(HTTPStatus.UNPROCESSABLE_ENTITY, "The field 'normalize' must be true or false.")
     with store.change() as (state, entries):
         check_writable(state, subject)
-        entries.append(subject_entry("CONFIG", subject, {**state.configs.get(subject, {}), **changes}))
+        entries.append(subject_entry("CONFIG", subject, without_nulls(state.configs.get(subject, {}) | changes)))
 
 
 def delete_config(store: Store, subject: str | None) -> Json:
@@ -70,10 +72,14 @@ def set_mode(store: Store, subject: str | None, mode: str, *, force: bool) -> No
         entries.append(subject_entry("MODE", subject, {"mode": mode}))
 
 
-def delete_mode(store: Store, subject: str | None) -> str:
-    """Delete a subject's mode or the global mode, and return the previous value."""
+def delete_mode(store: Store, subject: str | None, *, recursive: bool = False) -> str:
+    """Delete a subject's mode or the global mode, and return the previous value.
+
+    :param recursive: whether deleting the global mode also deletes the mode of every subject.
+    """
     with store.change() as (state, entries):
         if subject is not None and subject not in state.modes:
             raise RegistryError(Code.SUBJECT_NOT_FOUND, f"Subject '{subject}' does not have its own mode.")
-        entries.append(subject_entry("MODE", subject, None))
+        scopes = dict.fromkeys([None, *state.modes]) if recursive and subject is None else [subject]
+        entries += (subject_entry("MODE", scope, None) for scope in scopes)
         return state.mode(subject)

@@ -9,12 +9,15 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
+from kafkalab.registry.config import Config
 from kafkalab.registry.entries import ID_MARK_SUBJECT, LATEST, LEVEL_FIELD, MODES, Json, Key, Number, Version, without_nulls
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.schemas import CompatibilityLevel
 
 DEFAULT_LEVEL: Final = "BACKWARD"
 DEFAULT_MODE: Final = "READWRITE"
+DEFAULT_CONTEXT: Final = ":.:"
+_ALWAYS_INHERITED: Final = (LEVEL_FIELD, "normalize", "validateNewSchemas")
 
 
 class State:
@@ -81,8 +84,15 @@ class State:
         return [version for version in self._indexed("reference", target.subject, target.version) if deleted or not version.deleted]
 
     def config(self, subject: str | None) -> Json:
-        """Return the config that applies to a subject. Fields that the subject does not set come from the global config."""
-        return {LEVEL_FIELD: self.default_level, **self.configs.get(None, {}), **self.configs.get(subject, {})}
+        """Return the config that applies to a subject. A subject's own config hides all but a few fields of the global config."""
+        shared = {LEVEL_FIELD: self.default_level, **self.configs.get(None, {})}
+        if subject is None or (own := self.configs.get(subject)) is None:
+            return shared
+        return {name: value for name, value in shared.items() if name in _ALWAYS_INHERITED} | own
+
+    def target_of(self, subject: str) -> str:
+        """Return the subject that an alias stands for, or the given subject if it is not an alias. Aliases are not followed any further."""
+        return Config.of(self.configs.get(subject, {})).alias.removeprefix(DEFAULT_CONTEXT) or subject
 
     def mode(self, subject: str | None) -> str:
         """Return the mode that applies to a subject."""

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Callable, Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
+from kafkalab.registry.config import Config
 from kafkalab.registry.entries import (
     LATEST,
     LEVEL_FIELD,
@@ -22,7 +22,9 @@ from kafkalab.registry.entries import (
     tombstone,
 )
 from kafkalab.registry.errors import Code, RegistryError
-from kafkalab.registry.parsing import canonicalize, invalid_schema, parse, pin_references
+from kafkalab.registry.matching import find, have_same_references
+from kafkalab.registry.notices import Notice, Tolerated
+from kafkalab.registry.parsing import canonicalize, invalid_schema, parse, pin_references, violation
 from kafkalab.registry.schemas import CompatibilityLevel, Incompatibility, check_compatibility
 from kafkalab.registry.state import State
 from kafkalab.registry.store import Store
@@ -42,18 +44,30 @@ class IncompatibleSchema(RegistryError):
         self.problems = problems
 
 
-def register(store: Store, subject: str, given: Content, *, normalize: bool, schema_id: int | None, number: int | None) -> Version:
+def register(
+    store: Store,
+    subject: str,
+    given: Content,
+    *,
+    normalize: bool,
+    schema_id: int | None,
+    number: int | None,
+    guid: str | None = None,
+    notify: Callable[[Notice], object] = lambda notice: None,
+) -> Version:
     """Register a schema under a subject. If the subject already has this schema, return the existing version.
 
     :param schema_id: the id to assign, which requires IMPORT mode.
     :param number: the version number to assign. Except in IMPORT mode, it must be the subject's next version number.
+    :param guid: the GUID that an imported schema had in its original registry.
     """
 
     def registered(state: State) -> Version | None:
         candidates = [
             version for version in state.versions(subject) if schema_id in (None, version.id) and number in (None, version.version)
         ]
-        return _find(state, candidates, content, normalize=normalize)
+        is_completed = schema_id is None and Config.of(state.config(subject)).adds_to_schemas
+        return find(state, candidates, _completed(state, subject, content) if is_completed else content, normalize=normalize)
 
     check_subject(subject)
     state = store.read()
@@ -72,29 +86,44 @@ def register(store: Store, subject: str, given: Content, *, normalize: bool, sch
         if is_import != (schema_id is not None):
             advice = "is in IMPORT mode, so the request needs an id" if is_import else "is not in IMPORT mode, so the id cannot be chosen"
             raise RegistryError(Code.NOT_PERMITTED, f"Subject '{subject}' {advice}.")
-        if not is_import and (problems := incompatibilities(state, subject, given, state.versions(subject))):
-            raise IncompatibleSchema(subject, state.config(subject)[LEVEL_FIELD], problems)
+        tolerated = ""
+        if not is_import:
+            content = _completed(state, subject, content)
+            if problems := incompatibilities(state, subject, _completed(state, subject, given), state.versions(subject)):
+                raise IncompatibleSchema(subject, state.config(subject)[LEVEL_FIELD], problems)
+            if Config.of(state.config(subject)).validate_new_schemas is None:
+                tolerated = violation(state, given)
         assigned_id = _assign_id(state, content, schema_id)
-        guid = next((other.guid for other in state.with_id(assigned_id)), content.digest)
-        version = Version(subject, _assign_number(state, subject, number, assigned_id, is_import=is_import), assigned_id, content, guid)
+        assigned_number = _assign_number(state, subject, number, assigned_id, is_import=is_import)
+        version = Version(
+            subject, assigned_number, assigned_id, content, _assign_guid(state, content, assigned_id, guid if is_import else None)
+        )
         entries.append(schema_entry(version))
+    if tolerated:
+        notify(Tolerated(subject, tolerated))
     return version
 
 
 def look_up(state: State, subject: str, given: Content, *, normalize: bool, deleted: bool) -> Version:
     """Return the subject's newest version that matches this schema."""
     candidates = state.require_versions(subject, deleted=deleted)
-    version = _find(state, candidates, canonicalize(state, given, normalize=normalize), normalize=normalize)
-    if version is None:
-        raise RegistryError(Code.SCHEMA_NOT_FOUND, f"Schema not found in subject '{subject}'.")
-    return version
+    content = canonicalize(state, given, normalize=normalize)
+    for wanted in (content, _completed(state, subject, content)):
+        if (version := find(state, candidates, wanted, normalize=normalize)) is not None:
+            return version
+    raise RegistryError(Code.SCHEMA_NOT_FOUND, f"Schema not found in subject '{subject}'.")
 
 
 def incompatibilities(state: State, subject: str, content: Content, earlier: Sequence[Version]) -> list[Incompatibility]:
-    """Compare a schema with earlier versions, using the subject's compatibility level. The versions must be ordered oldest first."""
-    level = CompatibilityLevel(state.config(subject)[LEVEL_FIELD])
-    parsed = ((version.version, parse(state, version.content)) for version in reversed(earlier))
-    return check_compatibility(level, parse(state, content), parsed)
+    """Validate a new schema and compare it with earlier versions, as the subject's config requires. The versions must be ordered oldest
+    first.
+    """
+    config = Config.of(state.config(subject))
+    if config.validate_new_schemas and (reason := violation(state, content)):
+        raise invalid_schema(reason)
+    group = [version for version in reversed(earlier) if config.group_of(version.content) == config.group_of(content)]
+    parsed = ((version.version, parse(state, version.content)) for version in group)
+    return check_compatibility(CompatibilityLevel(config.compatibility_level), parse(state, content), parsed, lenient=config.is_lenient)
 
 
 def delete_version(store: Store, subject: str, number: int, *, permanent: bool) -> int:
@@ -151,33 +180,15 @@ def check_writable(state: State, subject: str | None) -> None:
         raise RegistryError(Code.NOT_PERMITTED, f"{name} is in read-only mode.")
 
 
-def _find(state: State, candidates: Sequence[Version], content: Content, *, normalize: bool) -> Version | None:
-    # If the request omits metadata or rules, ignore those fields when matching versions. This is needed because serializers send only the
-    # schema.
-    similar = [
-        version
-        for version in reversed(candidates)
-        if version.content.schema_type == content.schema_type
-        and set(version.content.references) == set(content.references)
-        and content.metadata in (None, version.content.metadata)
-        and content.rule_set in (None, version.content.rule_set)
-    ]
-    for version in similar:
-        if version.content.schema == content.schema:
-            return version
-    for version in similar:
-        # A stored schema needs to be parsed only if it has to be normalized, or if it was formatted by another registry.
-        if normalize or not version.is_native:
-            with suppress(RegistryError):
-                if canonicalize(state, version.content, normalize=normalize).schema == content.schema:
-                    return version
-    return None
+def _completed(state: State, subject: str, content: Content) -> Content:
+    versions = state.versions(subject)
+    return Config.of(state.config(subject)).completed(content, versions[-1].content if versions else None)
 
 
 def _assign_id(state: State, content: Content, requested: int | None) -> int:
     if requested is not None:
         for other in state.with_id(requested)[:1]:
-            if _find(state, [other], content, normalize=False) is None:
+            if not have_same_references(other.content, content) or find(state, [other], content, normalize=False) is None:
                 raise RegistryError(Code.NOT_PERMITTED, f"The id {requested} belongs to a different schema in subject '{other.subject}'.")
         return requested
     if equal := state.with_digest(content.digest):
@@ -185,6 +196,15 @@ def _assign_id(state: State, content: Content, requested: int | None) -> int:
     if state.max_id == NUMBER_MAX:
         raise RegistryError(Code.NOT_PERMITTED, "No more schema IDs are available. New schemas can only be added by importing them.")
     return state.max_id + 1
+
+
+def _assign_guid(state: State, content: Content, schema_id: int, requested: str | None) -> str:
+    if same_id := state.with_id(schema_id):
+        return same_id[0].guid
+    for other in state.with_guid(requested)[:1] if requested else ():
+        if other.content != content:
+            raise RegistryError(Code.NOT_PERMITTED, f"The GUID {requested} belongs to a different schema in subject '{other.subject}'.")
+    return requested or content.digest
 
 
 def _assign_number(state: State, subject: str, requested: int | None, schema_id: int, *, is_import: bool) -> int:

@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.schema_failures import SchemaNotFound, SchemaRejected
+from kafkalab.engine.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 HANDSHAKE_CAUSES: Final[dict[str, str]] = {
@@ -70,9 +70,21 @@ def _schema_not_found(event: SchemaNotFound, say: Voice) -> Words:
     return Words(say.tr("{client}: unknown schema ID {id}").format(client=event.application, id=event.schema_id), event.subject)
 
 
+def _schema_tolerated(event: SchemaTolerated, say: Voice) -> Words:
+    text = say.tr("{client}: invalid schema accepted for {subject}")
+    return Words(text.format(client=event.application, subject=event.subject), say.message(event.detail))
+
+
+def _registry_option_ignored(event: RegistryOptionIgnored, say: Voice) -> Words:
+    text = say.tr("{client}: the schema registry ignores {option}")
+    return Words(text.format(client=event.application, option=event.option), event.subject)
+
+
 WORDINGS: Final[Wordings] = {
     SchemaRejected: Wording(_schema_rejected),
     SchemaNotFound: Wording(_schema_not_found),
+    SchemaTolerated: Wording(_schema_tolerated, logging.WARNING),
+    RegistryOptionIgnored: Wording(_registry_option_ignored, logging.WARNING),
     ev.HandshakeFailed: Wording(_handshake_failed),
     ev.BadInput: Wording(_bad_input),
     ev.ConsumerProtocolRefused: Wording(_consumer_protocol_rejected, logging.WARNING),

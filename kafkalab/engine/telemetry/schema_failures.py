@@ -1,4 +1,4 @@
-"""Events for failed schema registry requests. Only failures that indicate an application problem are reported."""
+"""Events for schema registry requests that indicate an application problem, or that Confluent's registry would handle differently."""
 
 from __future__ import annotations
 
@@ -30,3 +30,26 @@ class SchemaNotFound(Event):
     subject: str
     """The subject in the client's request, if any."""
     schema_id: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class SchemaTolerated(Event):
+    """The schema registry registered a schema that ``validateNewSchemas`` would have rejected."""
+
+    application: str
+    instance: str
+    """The client's process id or remote IP address. Empty for an unknown local process."""
+    subject: str
+    detail: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class RegistryOptionIgnored(Event):
+    """The schema registry accepted a config, query parameter or request field that has no effect."""
+
+    application: str
+    instance: str
+    """The client's process id or remote IP address. Empty for an unknown local process."""
+    subject: str
+    """The subject in the client's request, if any."""
+    option: str

@@ -1,10 +1,11 @@
 """Validates Avro schemas and writes their canonical and normalized forms.
 
-As in Confluent's registry, a default that does not match its field's type is tolerated.
+Parsing tolerates invalid defaults and namespaces, because stored and imported schemas can have them.
 """
 
 from __future__ import annotations
 
+import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any, Final, Self
@@ -15,6 +16,7 @@ from kafkalab.records.formats.avro_parsing import NAMED_KINDS, definitions_in, f
 from kafkalab.records.formats.avro_types import PRIMITIVES
 from kafkalab.records.formats.schema import brief, brief_json
 from kafkalab.registry.schemas.avro_compatibility import build_schema, compare
+from kafkalab.registry.schemas.avro_validation import violations
 from kafkalab.registry.schemas.base import InvalidSchema, ParsedSchema, SchemaType
 from kafkalab.registry.schemas.comparison import Comparison
 from kafkalab.registry.schemas.json_text import read_document, with_sorted_keys
@@ -37,9 +39,18 @@ class AvroSchema(ParsedSchema):
         self.normalized = _Writer(definitions, referenced, sorts=True).text(document)
         # Check the nesting depth again, because expanding a forward reference can increase it beyond the limit.
         read_document(self.canonical)
-        flat = _Writer(definitions, definitions, qualifies=True)
-        root = flat.type_of(document, "")
-        self._schema = build_schema(root, [flat.definition(name, "") for name in flat.used])
+        flat = _Writer(definitions, definitions, sorts=True, qualifies=True)
+        self._root = flat.type_of(document, "")
+        self._named_types = {name: flat.definition(name, "") for name in flat.used}
+        self._schema = build_schema(self._root, list(self._named_types.values()))
+
+    def fingerprint(self) -> bytes:
+        """Return a digest that does not depend on the order of attributes, or on whether a type is referenced or written out."""
+        return hashlib.sha256(write_json([self._root, self._named_types]).encode(errors="surrogatepass")).digest()
+
+    def violation(self) -> str:
+        """Return the first reason why ``validateNewSchemas`` rejects this schema, or an empty string."""
+        return next(violations(self._named_types), "")
 
     def formatted(self, format_name: str) -> str:
         """Return the schema's canonical text. If ``format_name`` is ``resolved``, include the definitions of the types that the schema
@@ -126,7 +137,6 @@ class _Writer:
 
     def definition(self, name: str, enclosing_namespace: str) -> dict[str, Any]:
         namespace, _, short_name = name.rpartition(".")
-        # Namespaces are not checked, because connectors derive them from topic names, which may contain hyphens.
         _check_name(short_name)
         schema: dict[str, Any] = self._definitions[name] | {"name": short_name, "namespace": namespace}
         if namespace == enclosing_namespace:

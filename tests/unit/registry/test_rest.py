@@ -3,15 +3,13 @@
 import json
 import random
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
 from urllib.parse import quote
 
 import pytest
 
 from kafkalab.records.formats import RegistryAddress, automatic, open_format
 from kafkalab.registry.rest import ROUTES
-from kafkalab.testing.pool import start_lab
-from tests.support.clients.registry_calls import RegistryCalls, record
+from tests.support.clients.registry_calls import record
 from tests.support.fuzzing import RUNS, mutated_text
 from tests.support.http_calls import send
 
@@ -19,18 +17,6 @@ pytestmark = pytest.mark.slow
 
 INT, LONG, STRING = (record(amount=kind) for kind in ("int", "long", "string"))
 WITH_MONEY = record(price="Money") | {"references": [{"name": "Money", "subject": "money", "version": -1}]}
-
-
-@pytest.fixture(scope="module")
-def lab():
-    with closing(start_lab({"brokers": 1, "controllers": 1, "schema_registry": True})) as lab:
-        yield lab
-
-
-@pytest.fixture
-def api(lab):
-    assert lab.reset()
-    return RegistryCalls(lab)
 
 
 def test_a_registered_schema_is_found_by_id_guid_version_and_text(api):
@@ -227,6 +213,7 @@ def test_foreign_hosts_and_web_pages_are_rejected(api):
 
 
 @pytest.mark.parametrize(("seed", "factor"), RUNS)
+@pytest.mark.expects_warnings
 def test_mutated_requests_never_cause_a_server_error(api, seed, factor):
     rng = random.Random(seed)
     values = {"subject": "a", "version": 1, "id": api.register("money", record("Money")), "guid": "x"}

@@ -17,7 +17,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import RequestId
-from kafkalab.engine.telemetry.schema_failures import SchemaNotFound, SchemaRejected
+from kafkalab.engine.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 
 _STREAMS_TOPICS: Final = ("-changelog", "-repartition")
 _STREAMS_JOIN_TOPICS: Final = ("-subscription-registration-", "-subscription-response-")
@@ -54,7 +54,7 @@ def _is_exempt(record: Record) -> bool:
     return any(name.startswith(_EXEMPT_HEADERS) for name, _ in record.headers)
 
 
-def _requester(cluster: ClusterMirror, event: SchemaRejected | SchemaNotFound) -> Client:
+def _requester(cluster: ClusterMirror, event: SchemaRejected | SchemaNotFound | SchemaTolerated | RegistryOptionIgnored) -> Client:
     """Return the client that sent a schema registry request. To find the client's name, look for Kafka connections from the same process or
     host.
     """
@@ -88,6 +88,41 @@ class RejectedSchema(ClientDiagnosis):
             )
         text = joined((text.format(client=client, subject=event.subject, direction=event.direction), event.detail), " ")
         self.report(client, text, subject=event.subject, topic=_topic_of(self.cluster, event.subject), advice=advice)
+
+
+class InvalidSchemaAccepted(ClientDiagnosis):
+    """Reports a registered schema that current releases of Confluent's registry reject."""
+
+    kind = "invalid-schema-accepted"
+    title = translatable("Invalid schema accepted")
+    advice = translatable(
+        "Confluent Schema Registry 8.3 rejects this schema by default, whereas releases up to 7.9 accept it. Fix the schema. To reject "
+        "such schemas here too, set validateNewSchemas to true in the registry's config."
+    )
+    severity = "hint"
+    events = (SchemaTolerated,)
+
+    def on_event(self, event: Event) -> None:
+        assert isinstance(event, SchemaTolerated)
+        client = _requester(self.cluster, event)
+        text = translatable("{client} registered an invalid Avro schema for {subject}.").format(client=client, subject=event.subject)
+        self.report(client, joined((text, event.detail), " "), subject=event.subject, topic=_topic_of(self.cluster, event.subject))
+
+
+class IgnoredRegistryOption(ClientDiagnosis):
+    """Reports a config, query parameter or request field that the registry accepts but does not act on."""
+
+    kind = "ignored-registry-option"
+    title = translatable("Schema registry option ignored")
+    advice = translatable("Check the option's name and value. If Confluent Schema Registry supports it, test its effect there.")
+    severity = "hint"
+    events = (RegistryOptionIgnored,)
+
+    def on_event(self, event: Event) -> None:
+        assert isinstance(event, RegistryOptionIgnored)
+        client = _requester(self.cluster, event)
+        text = translatable("{client} set {option}, which has no effect in KafkaLab's schema registry.")
+        self.report(client, text.format(client=client, option=event.option), subject=event.option)
 
 
 class _Suspect(NamedTuple):
@@ -204,4 +239,4 @@ class RecordWithoutSchema(ClientDiagnosis):
         return schema_id_in(record, part) is None
 
 
-DIAGNOSES: Final = (RejectedSchema, UnknownSchemaId, RecordWithoutSchema)
+DIAGNOSES: Final = (RejectedSchema, InvalidSchemaAccepted, IgnoredRegistryOption, UnknownSchemaId, RecordWithoutSchema)

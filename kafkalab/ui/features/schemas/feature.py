@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from kafkalab.ui.widgets.format_store import FormatStore
 
 HELP_PAGE: Final = "use-the-schema-registry.md#browse-schemas-in-the-app"
-FINDING_KINDS: Final = ("rejected-schema", "unknown-schema-id", "record-without-schema")
+FINDING_KINDS: Final = ("rejected-schema", "invalid-schema-accepted", "unknown-schema-id", "record-without-schema")
 
 
 def install(context: WindowContext) -> None:

@@ -59,7 +59,13 @@ _KINDS_OF_LESSON: Final = {
 }
 LESSON_OF_FINDING: Final = {kind: lesson for lesson, kinds in _KINDS_OF_LESSON.items() for kind in kinds}
 """Maps each kind of finding to the lesson that explains it."""
-KINDS_WITHOUT_LESSON: Final = ("rejected-schema", "unknown-schema-id", "record-without-schema")
+KINDS_WITHOUT_LESSON: Final = (
+    "rejected-schema",
+    "invalid-schema-accepted",
+    "ignored-registry-option",
+    "unknown-schema-id",
+    "record-without-schema",
+)
 """The types of :class:`Finding` that have no related lesson. They all concern schemas, which the lessons do not cover."""
 
 
