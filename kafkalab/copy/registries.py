@@ -94,7 +94,9 @@ class CopyRegistry:
         try:
             self._set_mode(subject, IMPORT)
             body = {**msgspec.to_builtins(version.content), "id": version.id, "version": version.version}
-            response = self._request("POST", f"/subjects/{_quoted(subject)}/versions", body)
+            # KafkaLab's registry keeps the GUID. It is sent as a parameter, because some registries reject unknown fields in the body.
+            query = f"?guid={_quoted(version.stored_guid)}" if version.stored_guid else ""
+            response = self._request("POST", f"/subjects/{_quoted(subject)}/versions{query}", body)
         finally:
             self._restore_mode(subject, previous)
         if not isinstance(response, dict) or response.get("id") != version.id:

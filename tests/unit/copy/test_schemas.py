@@ -2,7 +2,7 @@
 
 import json
 from itertools import count
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 from confluent_kafka.schema_registry import SchemaRegistryClient
@@ -137,6 +137,15 @@ def test_a_differently_formatted_schema_is_not_a_conflict(source, target, plan):
     planned = plan("same")
     assert (planned.schemas, planned.problems) == ([], [])
     assert planned.differences[0].endswith("(such as 7) that are not in the source registry.")
+
+
+def test_a_guid_from_another_registry_product_is_kept(source, target, plan):
+    guid, schema_id = uuid4(), next(IDS)
+    source.request("PUT", "/mode/foreign-key", {"mode": "IMPORT"})
+    source.request("POST", f"/subjects/foreign-key/versions?guid={guid}", {"schema": json.dumps(record("Foreign")), "id": schema_id})
+    source.write("foreign", None, key=b"", headers=(("__key_schema_id", b"\1" + guid.bytes),))
+    assert not run_copy(plan("foreign")).problems
+    assert target.request("GET", f"/schemas/guids/{guid}")["id"] == schema_id
 
 
 def test_integers_are_not_mistaken_for_schema_ids(source, target, plan):
