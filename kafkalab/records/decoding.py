@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final, Literal
 
+from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.engine.common.config.secrets import is_secret_config
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
@@ -77,7 +78,7 @@ class Decoder:
                 return _internal(record, side)
         except (ApiError, DecodeError) as error:
             return guess(content)._replace(problem=translatable("Not a valid Kafka 4.4 record: {reason}").format(reason=error))
-        return decode_or_guess(chosen, content)
+        return decode_or_guess(chosen, content, schema_header(record.headers, side))
 
 
 def compact_json(data: Any) -> str:

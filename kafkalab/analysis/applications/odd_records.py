@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import Record
 
@@ -72,6 +73,9 @@ def find_odd_record(records: Sequence[Record], offset: int) -> OddRecord | None:
 
 def _shape(record: Record) -> _Shape:
     value = record.value
+    # Without a prefix, Avro and Protobuf data can be empty, or look like text or a prefix by chance.
+    if value is not None and schema_header(record.headers, "value") and not value.startswith(b'{"'):
+        return _Shape(record, "binary")
     if not value:
         return _Shape(record, "null" if value is None else "empty")
     if value[0] == 0 and len(value) >= _SCHEMA_PREFIX_BYTES:

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any, NamedTuple
 
+from kafkalab.analysis.schema_ids import SchemaHeader, SchemaId
+
 
 class FormatError(ValueError):
     """Raised when data is not valid in the chosen format, or when the schema is unavailable. The message is shown to the user."""
@@ -67,6 +69,8 @@ class FormatChoice:
     """If set, records are written in the schema registry wire format with this schema id."""
     prefix: bytes = b""
     """The header to prepend to each payload. Used for non-Confluent wire formats, such as AWS Glue."""
+    header_schema_id: SchemaId | None = None
+    """If set, records are written with this schema and no prefix, because one of their headers identifies the schema."""
 
     @property
     def may_block(self) -> bool:
@@ -108,6 +112,13 @@ class Format(ABC):
 
         :raises FormatError: if the bytes are not valid in this format.
         """
+
+    def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
+        """Decode a key or value whose schema id is in a record header. Formats that use no schema ignore the header.
+
+        :raises FormatError: if the bytes are not valid in this format.
+        """
+        return self.decode(content)
 
     @abstractmethod
     def encode(self, text: str) -> bytes:

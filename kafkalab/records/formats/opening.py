@@ -9,6 +9,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
+from kafkalab.analysis.schema_ids import SchemaHeader, SchemaId
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
@@ -31,6 +32,9 @@ class SchemaFormat(Format):
 
     def encode(self, text: str) -> bytes:
         schema, schema_id = self.writing_schema()
+        if self.choice.header_schema_id is not None:
+            # Protobuf's message indexes are in the header too. Otherwise, the payload is the same as after a prefix.
+            return schema.write(text, self.choice.message, is_framed=not schema.messages)
         payload = schema.write(text, self.choice.message, is_framed=schema_id is not None)
         return framed(self.choice.prefix if schema_id is None else frame(schema_id), payload)
 
@@ -53,6 +57,14 @@ class SchemaFormat(Format):
             choice = _pinned(self.choice, read.message, None, found.header + payload[:size_bytes])
         return Decoded(read.data, read.text, choice, found.label(schema.title), read.problem)
 
+    def _decode_bare(self, schema: Schema, content: bytes, header: SchemaHeader) -> Decoded:
+        if schema.messages and not header.message_indexes:
+            read = schema.read(content, self.choice.message, is_framed=False)
+        else:
+            read = schema.read(header.message_indexes + content, self.choice.message, is_framed=True)
+        label = f"{schema.title} #{str(header.schema_id).partition('-')[0]}"
+        return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, b"", header.schema_id), label, read.problem)
+
     def _decode_without_indexes(self, schema: Schema, payload: bytes, found: Frame) -> Decoded | None:
         """Decode a Protobuf record that has no message indexes, as written by the KafkaJS schema registry client. Return None unless the
         record matches the schema exactly.
@@ -70,8 +82,10 @@ class SchemaFormat(Format):
 
 
 @lru_cache(maxsize=256)
-def _pinned(choice: FormatChoice, message: str, schema_id: int | None, prefix: bytes) -> FormatChoice:
-    return replace(choice, message=message, schema_id=schema_id, prefix=prefix)
+def _pinned(
+    choice: FormatChoice, message: str, schema_id: int | None, prefix: bytes, header_schema_id: SchemaId | None = None
+) -> FormatChoice:
+    return replace(choice, message=message, schema_id=schema_id, prefix=prefix, header_schema_id=header_schema_id)
 
 
 class FileFormat(SchemaFormat):
@@ -110,10 +124,14 @@ class FileFormat(SchemaFormat):
             return decoded
         return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, b""), schema.title, read.problem)
 
+    def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
+        # The message indexes refer to the registered schema, so a message that the user chose from the file takes precedence.
+        return self._decode_bare(self.writing_schema()[0], content, header._replace(message_indexes=b"") if self.choice.message else header)
+
 
 class RegistryFormat(SchemaFormat):
-    """Decodes records using the schema registry. Each record starts with a schema id, which is looked up in the registry. A subject's
-    latest version is looked up only once.
+    """Decodes records using the schema registry. Each record has a schema id in a prefix or a header, which is looked up in the registry.
+    A subject's latest version is looked up only once.
     """
 
     def __init__(self, choice: FormatChoice) -> None:
@@ -121,6 +139,8 @@ class RegistryFormat(SchemaFormat):
         self._schema_id = choice.schema_id
 
     def writing_schema(self) -> tuple[Schema, int | None]:
+        if self.choice.header_schema_id is not None:
+            return self._registry().schema(self.choice.header_schema_id, self.choice.subject), None
         if (found := frame_of(self.choice.prefix)) is not None:
             return self._registry().schema(int(found.schema), self.choice.subject), None
         if self._schema_id is None:
@@ -138,6 +158,9 @@ class RegistryFormat(SchemaFormat):
         if found is not None and found.is_likely:
             raise FormatError(needs_schema_file(found))
         raise FormatError(translatable("The data is not in the schema registry wire format (a zero byte followed by a schema ID)."))
+
+    def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
+        return self._decode_bare(self._registry().schema(header.schema_id, self.choice.subject), content, header)
 
     def _registry(self) -> SchemaRegistry:
         if self.choice.registry is None:
@@ -166,6 +189,9 @@ class AutoFormat(Format):
         # Confluent wire format.
         return decoded._replace(problem="") if decoded.choice.kind is FormatKind.INT64 else decoded
 
+    def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
+        return self._framed.decode_with_header(content, header)
+
     def encode(self, text: str) -> bytes:
         return TEXT.encode(text)
 
@@ -179,11 +205,15 @@ def open_format(choice: FormatChoice) -> Format:
     return PLAIN_FORMATS.get(choice.kind) or SCHEMALESS_FORMATS.get(choice.kind) or AutoFormat(choice)
 
 
-def decode_or_guess(chosen: Format, content: bytes) -> Decoded:
+def decode_or_guess(chosen: Format, content: bytes, header: SchemaHeader | None = None) -> Decoded:
     """Decode the bytes with the chosen format. If that fails, auto-detect the format and put the error in the result's ``problem`` field.
     Never raises.
+
+    :param header: the record header that identifies the schema, if any.
     """
     try:
-        return chosen.decode(content)
+        return chosen.decode(content) if header is None else chosen.decode_with_header(content, header)
     except FormatError as error:
-        return recognise(content)._replace(problem=str(error))
+        # An application can forward a header with data that it has serialized in another way, so try again without the header.
+        guessed = recognise(content) if header is None else decode_or_guess(chosen, content)
+        return guessed._replace(problem=str(error))

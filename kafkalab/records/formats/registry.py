@@ -17,6 +17,7 @@ from typing import Any, Final
 from urllib.error import HTTPError
 from urllib.parse import quote, unquote, urlsplit
 
+from kafkalab.analysis.schema_ids import SchemaId
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.tls.http_responses import BUSY_STATUSES, TruncatedResponse, body_chunks, retry_while_busy
 from kafkalab.engine.tls.system_trust import explain_untrusted, system_context
@@ -71,9 +72,9 @@ class SchemaRegistry:
         self._address = parse_address(address.url, address.user, address.password)
         self._timeout_s = timeout_s
         self._lock = threading.Lock()
-        self._schemas: dict[tuple[int, str], Schema] = {}
+        self._schemas: dict[tuple[SchemaId, str], Schema] = {}
         """Cached schemas, keyed by schema id and subject."""
-        self._failures: dict[tuple[int, str] | None, str] = {}
+        self._failures: dict[tuple[SchemaId, str] | None, str] = {}
         """Cached lookup errors, keyed by schema id and subject. An error under the key None affects the whole registry, and applies to
         every schema that is not loaded yet.
         """
@@ -93,8 +94,8 @@ class SchemaRegistry:
         self._retry_at_s = 0.0
         return schema_id
 
-    def schema(self, schema_id: int, subject: str = "") -> Schema:
-        """Fetch a schema by id from the subject's context.
+    def schema(self, schema_id: SchemaId, subject: str = "") -> Schema:
+        """Fetch a schema by GUID, or by id from the subject's context.
 
         If the subject has no context prefix, the registry picks a context that contains both the subject and the id.
         """
@@ -127,7 +128,7 @@ class SchemaRegistry:
             reason = brief(error.reason, 500)
             raise FormatError(text.format(url=self._address.url, status=error.code, request=f"{method} {path}", reason=reason)) from None
 
-    def _load_unless_failed(self, key: tuple[int, str]) -> Schema:
+    def _load_unless_failed(self, key: tuple[SchemaId, str]) -> Schema:
         if time.monotonic() >= self._retry_at_s:
             self._failures.clear()
         if failure := self._failures.get(key) or self._failures.get(None):
@@ -144,7 +145,7 @@ class SchemaRegistry:
                 )
             raise
 
-    def _load(self, schema_id: int, subject: str) -> Schema:
+    def _load(self, schema_id: SchemaId, subject: str) -> Schema:
         entry = self._by_id(schema_id, subject)
         language = str(entry.get("schemaType") or "AVRO")
         if language not in _KINDS:
@@ -156,11 +157,13 @@ class SchemaRegistry:
             raise self._no_registry() from None
         return language_of(_KINDS[language]).from_registry(entry["schema"], references)
 
-    def _by_id(self, schema_id: int, subject: str) -> dict[str, Any]:
+    def _by_id(self, schema_id: SchemaId, subject: str) -> dict[str, Any]:
         def ask(scope: str) -> dict[str, Any]:
             return self._entry(f"/schemas/ids/{schema_id}" + (f"?subject={_quoted(scope)}" if scope else ""), missing)
 
         missing = translatable("The registry has no schema with id {id}.").format(id=schema_id)
+        if not isinstance(schema_id, int):
+            return self._entry(f"/schemas/guids/{schema_id}", missing)
         try:
             return ask(subject)
         except _NotFound:
@@ -170,11 +173,11 @@ class SchemaRegistry:
                 raise
             return ask(_context(subject))
 
-    def _context_of(self, entry: dict[str, Any], schema_id: int, subject: str) -> str:
+    def _context_of(self, entry: dict[str, Any], schema_id: SchemaId, subject: str) -> str:
         """Return the Schema Registry context (namespace) in which a schema was found. The context is needed only to resolve references."""
         if context := _context(subject) or _context(entry.get("subject") or ""):
             return context
-        if not subject or entry.get("subject") or not entry.get("references"):
+        if not subject or entry.get("subject") or not entry.get("references") or not isinstance(schema_id, int):
             return ""
         # Older registries do not report which schema context they used for a subject that has no context prefix. Infer the context from the
         # subjects that use this schema id.

@@ -8,6 +8,7 @@ from functools import partial
 from operator import attrgetter
 from typing import Any, Final
 
+from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.formats import guess
@@ -93,10 +94,15 @@ class Fields:
     def _content(self, side: Side, record: ListedRecord) -> bytes | None:
         if self.is_verbatim[side] and record.standing is not Standing.CONTROL:
             content = record.key if side == "key" else record.value
-            if not (self.may_be_framed[side] and content and schema_id_of(content)):
+            if not self._has_schema(side, record, content):
                 return content
         decoded = self._decoder.decode(record, side)
         return None if decoded is None else decoded.text.encode(errors="replace")
+
+    def _has_schema(self, side: Side, record: ListedRecord, content: bytes | None) -> bool:
+        if content is None or not self.may_be_framed[side]:
+            return False
+        return bool(schema_id_of(content) or (record.headers and schema_header(record.headers, side)))
 
     def _data(self, side: Side, record: ListedRecord) -> Any:
         last, data = self._last[side]
@@ -107,7 +113,7 @@ class Fields:
 
     def _decode(self, side: Side, record: ListedRecord) -> Any:
         content = record.key if side == "key" else record.value
-        if content and content[0] in b"{[" and self.is_verbatim[side]:
+        if content and content[0] in b"{[" and self.is_verbatim[side] and not self._has_schema(side, record, content):
             try:
                 return read_json(content.decode())
             except ValueError:

@@ -14,6 +14,7 @@ from decimal import Decimal
 from itertools import compress, repeat
 from typing import Any, Final
 
+from kafkalab.analysis.schema_ids import HEADER_NAMES
 from kafkalab.records.formats.schema import schema_id_of
 from kafkalab.records.search.columns import Batch, Columns
 from kafkalab.records.search.comparing import Order
@@ -158,13 +159,15 @@ def of_sieve(sieve: Sieve) -> Screen:
 
 
 def unless_framed(screen: Screen, sides: Iterable[str]) -> Screen:
-    """Wrap a batch-level check so that it is inconclusive for records in the schema registry wire format. These records must be decoded
-    before they can be searched, because their bytes differ from the displayed text.
+    """Wrap a batch-level check so that it is inconclusive for records with a schema id in a prefix or a header. These records must be
+    decoded before they can be searched, because their bytes differ from the displayed text.
     """
 
     def guarded(columns: Columns) -> Verdict:
         framed = 0
         for side in sides:
+            if HEADER_NAMES[side].encode() in columns.located.payload:
+                return UNKNOWN
             framed |= _mask(
                 [schema_id_of(content) is not None if content and not content[0] else False for content in columns.contents(side)]
             )

@@ -81,7 +81,9 @@ def _shown(node: FieldNode, decoders: Mapping[str, Decoder]) -> FieldNode:
 def _record(node: FieldNode, decoder: Decoder | None) -> FieldNode:
     assert node.record is not None
     record, standing = node.record, Standing.CONTROL if node.note else Standing.PLAIN
-    listed = ListedRecord(node.topic, -1, record.offset, record.timestamp, record.key, record.value, standing=standing)
+    listed = ListedRecord(
+        node.topic, -1, record.offset, record.timestamp, record.key, record.value, tuple(record.headers), standing=standing
+    )
     children = []
     for child in node.children:
         content = content_of(listed, decoder, _SIDES[child.name]) if decoder is not None and child.name in _SIDES else None

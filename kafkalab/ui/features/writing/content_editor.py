@@ -9,6 +9,7 @@ from PySide6.QtCore import QMimeData, Signal
 from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
 
+from kafkalab.analysis.schema_ids import SchemaHeader
 from kafkalab.records.exact_json import json_beginning
 from kafkalab.records.formats import FormatChoice, FormatKind, decode_or_guess, open_format
 from kafkalab.records.formats.plain import HEX
@@ -36,9 +37,9 @@ class _Loaded(NamedTuple):
     problem: str = ""
 
 
-def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
+def _for_editing(content: bytes, choice: FormatChoice, header: SchemaHeader | None) -> _Loaded:
     if len(content) <= EDITED_LENGTH_MAX:
-        decoded = decode_or_guess(open_format(choice), content)
+        decoded = decode_or_guess(open_format(choice), content, header)
         text, kind = decoded.text, decoded.choice.kind
         # Indent only text that was decoded from a binary format. If the payload itself is JSON, indenting would change it.
         if (kind.needs_file or kind is FormatKind.REGISTRY) and not content.endswith(text.encode()):
@@ -83,6 +84,7 @@ class ContentEditor(QWidget):
         self._is_template = is_template
         self._loaded: _Loaded | None = None
         self._loading: bytes | None = None
+        self._header: SchemaHeader | None = None
         self._jobs = store.jobs
         self._check = LatestCheck(self, store.jobs, self._run_check)
         self._null_note = (
@@ -127,12 +129,12 @@ class ContentEditor(QWidget):
         self.format.set_topic(topic, keep_choice=isinstance(self.content(), bytes) or not self.text.document().isEmpty())
         self._edited()
 
-    def load(self, content: bytes | None, choice: FormatChoice) -> None:
-        self._loading = content
+    def load(self, content: bytes | None, choice: FormatChoice, header: SchemaHeader | None = None) -> None:
+        self._loading, self._header = content, header
         self.null.setChecked(content is None)
         if content is not None:
             self._allow_editing(False)
-            self._jobs.start(lambda job: _for_editing(content, choice), owner=self, on_result=self._show)
+            self._jobs.start(lambda job: _for_editing(content, choice, header), owner=self, on_result=self._show)
 
     def insert_example(self) -> None:
         def insert(example: str) -> None:
@@ -168,7 +170,7 @@ class ContentEditor(QWidget):
         # Switching to or from hex shows the same bytes in a different form. Switching between other formats keeps the text and re-encodes
         # it.
         if loaded and typed.text == loaded.shown.text and FormatKind.HEX in (typed.choice.kind, loaded.shown.choice.kind):
-            self.load(None if self.null.isChecked() else loaded.content, typed.choice)
+            self.load(None if self.null.isChecked() else loaded.content, typed.choice, self._header)
         self._edited()
 
     def _typed(self) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from operator import itemgetter
 from typing import Final
 
+from kafkalab.analysis.schema_ids import SchemaHeader, schema_header
 from kafkalab.records.formats import Format, FormatChoice, FormatKind, decode_or_guess, open_format
 from kafkalab.records.formats.schema import brief
 from kafkalab.records.times import format_time
@@ -28,18 +29,18 @@ def preview_rows(records: Iterable[NewRecord], key_format: FormatChoice, value_f
         (
             "" if record.partition is None else str(record.partition),
             "" if record.timestamp_ms is None else format_time(record.timestamp_ms),
-            _cell(record.key, keys),
+            _cell(record.key, keys, schema_header(record.headers, "key")),
             brief(", ".join(f"{name}={_cell(content, automatic)}" for name, content in record.headers)),
-            _cell(record.value, values),
+            _cell(record.value, values, schema_header(record.headers, "value")),
         )
         for record in records
     ]
 
 
-def _cell(content: bytes | None, chosen: Format) -> str:
+def _cell(content: bytes | None, chosen: Format, header: SchemaHeader | None = None) -> str:
     if content is None:
         return "null"
-    return format_bytes(len(content)) if len(content) > _DECODED_BYTES_MAX else brief(decode_or_guess(chosen, content).text) or '""'
+    return format_bytes(len(content)) if len(content) > _DECODED_BYTES_MAX else brief(decode_or_guess(chosen, content, header).text) or '""'
 
 
 class PreviewTable(RowTable):

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from PySide6.QtWidgets import QCheckBox
 
+from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.times import format_time
@@ -90,8 +91,8 @@ class ResendDialog(WriteDialog):
         record.place_row.addWidget(self.keep_timestamp)
         self.setTabOrder(record.timestamp, self.keep_timestamp)
         self.codec.setCurrentIndex(original.batch.codec if original.batch else 0)
-        record.key.load(original.key, key_format)
-        record.value.load(original.value, value_format)
+        record.key.load(original.key, key_format, schema_header(original.headers, "key"))
+        record.value.load(original.value, value_format, schema_header(original.headers, "value"))
         record.headers.load(original.headers)
         record.key.changed.connect(self._suggest_partition)
         record.partition.activated.connect(self._mark_partition_chosen)

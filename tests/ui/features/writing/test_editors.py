@@ -4,6 +4,7 @@ import pytest
 from PySide6.QtCore import QMimeData
 from PySide6.QtTest import QTest
 
+from kafkalab.analysis.schema_ids import SchemaHeader
 from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress
 from kafkalab.records.writing.drafts import Draft
 from kafkalab.ui.bridge.jobs import Jobs
@@ -13,6 +14,7 @@ from kafkalab.ui.features.writing.headers_editor import HeadersEditor
 from kafkalab.ui.widgets.format_chooser import ASK_FILE, FormatChooser
 from kafkalab.ui.widgets.format_store import FormatStore
 from kafkalab.ui.widgets.schema_dialogs import SchemaFileDialog
+from tests.support.fakes.schema_registry import registry as registry
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
@@ -68,6 +70,13 @@ def test_hex_shows_the_same_bytes_and_other_formats_convert(qtbot, editor, kind,
     assert bytes_of(qtbot, editor) == b"42"
     editor.format.choose(FormatChoice(kind))
     assert (bytes_of(qtbot, editor), editor.text.toPlainText()) == (content, text)
+
+
+def test_a_record_with_its_schema_id_in_a_header_is_edited_without_a_prefix(qtbot, editor, registry):
+    editor.load(b"\x0e", registry.choice(), SchemaHeader(registry.add("t-value", '"int"'), b""))
+    assert (bytes_of(qtbot, editor), editor.text.toPlainText()) == (b"\x0e", "7")
+    QTest.keyClicks(editor.text, "1")
+    assert bytes_of(qtbot, editor) == b"\x22"
 
 
 def test_a_huge_paste_is_rejected(editor):

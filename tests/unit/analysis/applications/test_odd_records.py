@@ -53,3 +53,9 @@ def test_later_records_are_compared_only_by_format():
 def test_a_mixed_topic_has_no_unusual_record():
     records = [Record(offset, 0, None, value) for offset, value in enumerate([ORDER, None, b"text"] * 3)]
     assert find_odd_record(records, 1) is None
+
+
+@pytest.mark.parametrize("value", [b"", b"\x80\x01", b"\0\0\0\0\2"])
+def test_data_with_its_schema_id_in_a_header_can_have_any_bytes(value):
+    records = [record._replace(headers=(("__value_schema_id", AVRO[:5]),)) for record in records_with(b"d", value=value)]
+    assert find_odd_record(records, 2) is None
