@@ -12,6 +12,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import IO, Any, Final
 
+from kafkalab.analysis.schema_ids import SchemaHeader, schema_header
 from kafkalab.client.errors import Cancelled
 from kafkalab.client.transport import CANCELLED
 from kafkalab.engine.common.texts import translatable
@@ -105,8 +106,8 @@ def row_of(record: ListedRecord, formats: Mapping[str, Format]) -> Row:
 
 
 def _put_content(row: Row, record: ListedRecord | NewRecord, formats: Mapping[str, Format]) -> Row:
-    _put(row, "key", record.key, formats.get("key"))
-    _put(row, "value", record.value, formats.get("value"))
+    _put(row, "key", record.key, formats.get("key"), schema_header(record.headers, "key"))
+    _put(row, "value", record.value, formats.get("value"), schema_header(record.headers, "value"))
     row["headers"] = [
         _put(_put({}, "key", name.content, None) if isinstance(name, BinaryName) else {"key": name}, "value", content, None)
         for name, content in record.headers
@@ -114,14 +115,14 @@ def _put_content(row: Row, record: ListedRecord | NewRecord, formats: Mapping[st
     return row
 
 
-def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> Row:
+def _put(row: Row, part: str, content: bytes | None, chosen: Format | None, header: SchemaHeader | None = None) -> Row:
     row[part] = text = None if content is None else _text_of(content)
     if content is None:
         return row
     if text is None:
         row[part], row[f"{part}_encoding"] = base64.b64encode(content).decode(), "base64"
-    if chosen is not None and (text is None or chosen.choice.kind not in (FormatKind.AUTO, FormatKind.TEXT, FormatKind.JSON)):
-        decoded = decode_or_guess(chosen, content)
+    if chosen is not None and (text is None or header or chosen.choice.kind not in (FormatKind.AUTO, FormatKind.TEXT, FormatKind.JSON)):
+        decoded = decode_or_guess(chosen, content, header)
         # Detect data that can be decoded but not re-encoded, such as schemaless Protobuf. The decoder reports the format of such data as
         # hex.
         is_read_only = decoded.choice.kind is FormatKind.HEX and not isinstance(decoded.data, str) and not decoded.problem
