@@ -54,7 +54,8 @@ def audit(
         typer.Option(
             "--feed",
             metavar="TOPIC[=FILE]",
-            help="Topic to fill with test records for your consumer. Values are numbers, or the lines of FILE. Can be repeated.",
+            help="Topic to fill with test records for your consumer: numbers, or the lines, JSON array or exported records in FILE. "
+            "Can be repeated.",
         ),
     ] = None,
     records: Annotated[
@@ -63,14 +64,14 @@ def audit(
             metavar="N",
             min=1,
             max=RECORDS_MAX,
-            help="Number of test records per --feed topic (default: 120, or one for each line of FILE).",
+            help="Number of test records per --feed topic (default: 120, or all records in FILE).",
         ),
     ] = None,
     expect: Annotated[
         str | None,
         typer.Option(
             metavar="GUARANTEE",
-            help="Guarantee to check: at-least-once (the default), exactly-once, or recovery (checks only that the application recovers).",
+            help="Guarantee to require: at-least-once, exactly-once or recovery. By default, at-least-once is checked where possible.",
         ),
     ] = None,
     match: Annotated[
@@ -135,6 +136,7 @@ def audit(
             "audit", f"--jobs {jobs} runs several clusters at once, so they cannot use fixed ports. Remove the ports or --jobs.", EXIT_USAGE
         )
     check_record_file("audit", record)
+    from kafkalab.engine.common.texts import one_line
     from kafkalab.lab.options import RecordOptions
     from kafkalab.lab.processes.collector import collect_rarely
     from kafkalab.testing.audit.comparison import Expectation
@@ -151,6 +153,8 @@ def audit(
         feeds, matchers = parse_feeds(feed or (), records), parse_matchers(match or ())
     except ValueError as e:
         fail("audit", str(e), EXIT_USAGE)
+    for note in (note for parsed in feeds for note in parsed.notes):
+        typer.echo(f"kafkalab audit: {one_line(note)}", err=True)
     if record is not None:
         from kafkalab.analysis.recording.file import path_of_part
 

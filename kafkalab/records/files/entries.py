@@ -21,7 +21,7 @@ JSON_SUFFIXES: Final = (".jsonl", ".ndjson", ".json")
 TABLE_SUFFIXES: Final = (".csv", ".tsv")
 _HEAD_LINES: Final = 200
 _HEAD_LENGTH: Final = 1_000_000
-_BINARY_STARTS: Final = (b"PK\x03\x04", b"\x1f\x8b", b"\x89PNG", b"\xff\xd8\xff", b"%PDF", b"\xd0\xcf\x11\xe0", b"PAR1", b"Obj\x01")
+_BINARY_STARTS: Final = (b"PK\x03\x04", b"\x1f\x8b", b"\x89PNG", b"\xff\xd8\xff", b"%PDF-", b"\xd0\xcf\x11\xe0", b"PAR1\x15", b"Obj\x01")
 _BETWEEN_DOCUMENTS: Final = re.compile(r"[\s,]*")
 _KCAT_START: Final = re.compile(rb'\{"topic":"[\w.-]+","partition":\d+,"offset":\d+,"(tstype|broker)":')
 
@@ -39,7 +39,7 @@ class Entry(NamedTuple):
 class EntryReader:
     """Reads a file once, from start to end. Empty lines are skipped."""
 
-    def __init__(self, options: ImportOptions) -> None:
+    def __init__(self, options: ImportOptions, *, keeps_invalid_bytes: bool = False) -> None:
         self._options = options
         self._path = path = options.path
         if not path.is_file():
@@ -51,7 +51,8 @@ class EntryReader:
         """Whether the file is kcat output, which embeds raw binary data in JSON. Invalid UTF-8 bytes are read as surrogates U+DC80 to
         U+DCFF.
         """
-        encoding, errors = ("utf-8", "surrogateescape") if self.has_raw_bytes else (encoding_of(self._start, options.encoding), "strict")
+        encoding = "utf-8" if self.has_raw_bytes else encoding_of(self._start, options.encoding)
+        errors = "surrogateescape" if keeps_invalid_bytes or self.has_raw_bytes else "strict"
         self._file = io.TextIOWrapper(self._bytes, encoding, errors, newline="")
         self.table: tables.Table | None = None
         self.is_json = False
@@ -90,6 +91,10 @@ class EntryReader:
             return self._json_documents(lines)
         return _json_lines(lines) if self.is_json else _plain(lines)
 
+    def exact_lines(self) -> Iterator[bytes]:
+        """Yield each line that is not empty, as UTF-8. Whitespace and NUL bytes are kept."""
+        return (text.encode(errors="surrogateescape") for line in self._lines(allows_nul=True) if (text := line.rstrip("\r\n")))
+
     def _read_head(self, lines: Iterator[str]) -> list[str]:
         """Read the first lines of the file into ``head``, and return the non-blank lines among them."""
         filled: list[str] = []
@@ -103,7 +108,7 @@ class EntryReader:
                     break
         return filled or [""]
 
-    def _lines(self) -> Iterator[str]:
+    def _lines(self, *, allows_nul: bool = False) -> Iterator[str]:
         name = self._path.name
         binary = translatable("{name} is not a text file. Extract it if it is an archive, or save it as CSV or JSON Lines.").format(
             name=name
@@ -112,9 +117,10 @@ class EntryReader:
             raise FormatError(binary)
         try:
             for number, line in enumerate(iter(lambda: self._file.readline(tables.LINE_LENGTH_MAX), ""), 1):
-                if len(line) == tables.LINE_LENGTH_MAX or (number == 1 and "\0" in line):
+                has_nul = not allows_nul and "\0" in line
+                if len(line) == tables.LINE_LENGTH_MAX or (number == 1 and has_nul):
                     raise FormatError(binary)
-                if "\0" in line:
+                if has_nul:
                     raise at_line(number, translatable("The file contains a NUL byte, which is not valid in a text file. Remove it."))
                 # Old Windows programs end a file with Ctrl+Z.
                 if line != "\x1a":

@@ -193,7 +193,7 @@ def _add_record(extra: ExtraRecord, description: str, testbed: Testbed, baseline
 
 def _new_record(value: bytes | None, feed: Feed) -> NewRecord:
     """Build a record with an unused key, so that it does not replace any of the regular input records."""
-    return numbered_record(feed, feed.size)._replace(value=value)
+    return feed.record(feed.size)._replace(key=b"%d" % feed.size, value=value)
 
 
 def _needs_feed(baseline: Run) -> str:
@@ -201,7 +201,7 @@ def _needs_feed(baseline: Run) -> str:
 
 
 DUPLICATE_RECORD: Final = ApplicationFault(
-    "duplicate-record", partial(_add_record, lambda feed: numbered_record(feed, 0), "The record with key 0 was fed twice."), _needs_feed
+    "duplicate-record", partial(_add_record, lambda feed: numbered_record(feed, 0), "The first record was fed twice."), _needs_feed
 )
 APPLICATION_FAULTS: Final = (
     ApplicationFault("crash-after-commit", partial(_crash_at_commit, is_applied=True), _needs_commit),

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import replace
 
-from kafkalab.testing.audit.comparison import Reference, reference_from
+from kafkalab.testing.audit.comparison import Expectation, Reference, reference_from
 from kafkalab.testing.audit.faults import AnyFault, Fault
 from kafkalab.testing.audit.instances import Interrupted
 from kafkalab.testing.audit.plans import NO_FAULT, AuditSetup, TrialPlan
@@ -62,6 +62,8 @@ class _Auditor:
         case = judge_baseline(baseline)
         if case.verdict is AuditVerdict.PASSED:
             case = check_verification(case)
+        elif baseline.status and baseline.has_connected and self._setup.finite_feeds and not self._setup.requires_comparison:
+            return self._retry_with_endless_feed(), None
         if case.verdict is AuditVerdict.FAILED or not self._setup.checks_records:
             return case, None
         records = baseline.records
@@ -79,6 +81,15 @@ class _Auditor:
             return Case(fault.name, AuditVerdict.NOT_APPLICABLE, obstacle)
         plan = TrialPlan(fault, api or "", baseline, reference)
         return check_records(self._setup, plan, judge(fault, self._run(self._setup, fault.name, plan), baseline))
+
+    def _retry_with_endless_feed(self) -> Case:
+        """Check only recovery from now on. The application may have failed because it needs more records, or cannot read text keys."""
+        self._setup = replace(self._setup, expectation=Expectation.RECOVERY, preloads_feed=False)
+        case = judge_baseline(self._run(self._setup, NO_FAULT, None))
+        if case.verdict is AuditVerdict.FAILED:
+            return case
+        note = "It fails with a fixed set of keyed records, so it got an endless feed instead. Records are not compared."
+        return check_verification(case.amended(case.verdict, note))
 
     def _run_baseline(self) -> Run:
         """Run the application without a fault, and decide when the input records should be written in later runs.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Final, Literal
 
@@ -28,13 +28,12 @@ class Expectation(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Input:
-    """An application's progress through the test records in one input topic. Each record is identified by its number, which is also its
-    key.
-    """
+    """An application's progress through the test records in one input topic. Each record is identified by its number."""
 
     fed: frozenset[int]
     fetched: frozenset[int]
     committed: frozenset[int]
+    is_keyed_by_number: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +42,8 @@ class RunRecords:
 
     inputs: Mapping[str, Input] = field(default_factory=dict)
     outputs: Mapping[str, Output] = field(default_factory=dict)
+    endless_topics: frozenset[str] = frozenset()
+    """The topics that are left out of ``outputs`` because the application never stopped writing to them, such as a health topic."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,9 +95,9 @@ class Reference:
         """
         comparisons = []
         for topic, expected in self.records.inputs.items():
-            comparisons.append(_compare_input(topic, "fetched", expected.fetched, actual.inputs[topic].fetched))
+            comparisons.append(_compare_input(topic, "fetched", expected, expected.fetched, actual.inputs[topic].fetched))
             if expected.committed >= expected.fed:
-                comparisons.append(_compare_input(topic, "committed", expected.committed, actual.inputs[topic].committed))
+                comparisons.append(_compare_input(topic, "committed", expected, expected.committed, actual.inputs[topic].committed))
         for topic, output in self.records.outputs.items():
             comparisons.append(_compare_output(topic, output, actual.outputs.get(topic, {}), added_records))
         return tuple(comparisons)
@@ -114,7 +115,7 @@ def reference_from(first: RunRecords, second: RunRecords) -> Reference:
         elif not progress.fetched:
             doubts.append(f"The application fetched no records from {topic}. Check the topic name in --feed.")
         else:
-            inputs[topic] = Input(progress.fed, progress.fetched, progress.committed & repeated.committed)
+            inputs[topic] = replace(progress, committed=progress.committed & repeated.committed)
     for topic in sorted({*first.outputs, *second.outputs}):
         output, repeated_output = first.outputs.get(topic, {}), second.outputs.get(topic, {})
         stable = [matcher for matcher, counts in output.items() if None not in counts and counts == repeated_output.get(matcher)]
@@ -144,10 +145,17 @@ def violations(comparisons: Sequence[Comparison], *, allows_duplicates: bool, un
     return found
 
 
-def _compare_input(topic: str, action: Literal["fetched", "committed"], expected: frozenset[int], actual: Collection[int]) -> Comparison:
+def _compare_input(
+    topic: str, action: Literal["fetched", "committed"], feed: Input, expected: frozenset[int], actual: Collection[int]
+) -> Comparison:
     missing = expected.difference(actual)
     return Comparison(
-        topic=topic, action=action, matched_by="key", expected=len(expected), missing=len(missing), missing_examples=_examples(missing)
+        topic=topic,
+        action=action,
+        matched_by="key" if feed.is_keyed_by_number else "record number",
+        expected=len(expected),
+        missing=len(missing),
+        missing_examples=_examples(missing),
     )
 
 

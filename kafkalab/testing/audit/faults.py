@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Final
 
-from kafkalab.engine.faults.classics import ALIASES, classic_rule
+from kafkalab.engine.faults.classics import classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule
@@ -120,7 +120,7 @@ _NO_RECORDS: Final = "neither produced nor fetched"
 _HOLD: Final = Rule(hold=True, times=1)
 
 FAULTS: Final = (
-    _classic("lost-answer", ("Produce",), "did not produce with acks=1 or acks=all", "The response to {request} was dropped."),
+    _classic("lost-response", ("Produce",), "did not produce with acks=1 or acks=all", "The response to {request} was dropped."),
     _classic("failed-commit", ("OffsetCommit",), "committed no offsets outside a transaction", "{request} got {error}."),
     _classic("expired-session", _HEARTBEATS, "sent no heartbeat to a group", "The member was removed at {request}."),
     _classic("fenced-producer", ("EndTxn",), "committed no transaction", "The producer was fenced before {request}.", may_stop=True),
@@ -137,19 +137,22 @@ FAULTS: Final = (
         repeats=True,
     ),
 )
+FORMER_NAMES: Final = {"lost-response": "lost-answer"}
+"""The names that earlier releases used. ``--fault`` accepts them, and reports keep them beside the current names."""
 ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *APPLICATION_FAULTS)
 DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *(fault for fault in APPLICATION_FAULTS if not fault.adds_bad_record))
 
 
 def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_FAULTS) -> tuple[AnyFault, ...]:
-    """Parse lists of fault names, such as ``lost-answer,killed-leader``. Returns the faults in their standard order, or the default set if
-    no names are given.
+    """Parse lists of fault names, such as ``lost-response,killed-leader``. Returns the faults in their standard order, or the default set
+    if no names are given.
 
     :raises ValueError: for an unknown name.
     """
     known = [*(fault.name for fault in ALL_FAULTS), "all"]
     names = [name.strip() for text in texts for name in text.split(",")]
-    names = [ALIASES.get(name, name) for name in names]
+    current_names = {former: name for name, former in FORMER_NAMES.items()}
+    names = [current_names.get(name, name) for name in names]
     for name in names:
         if name not in known:
             raise ValueError(f"Unknown fault {name!r}. Did you mean {nearest(name, known)}? Valid faults: {', '.join(known)}.")

@@ -13,17 +13,23 @@ from typing import Final, NamedTuple
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.client.topics import write_first
-from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.record.batch import Record, build_batch
+from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.lab.admin import CLIENT_ID
 from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.new_topics import NewTopic, create_missing
+from kafkalab.records.files.samples import read_samples
+from kafkalab.records.formats import FormatError
+from kafkalab.records.record import Headers, size_of_headers
+from kafkalab.records.writing.producer import NewRecord
 
 INTERVAL_S: Final = 0.05
 DEFAULT_RECORDS: Final = 120
+FILE_RECORDS_MIN: Final = 3
+"""An application needs input before, during and after a fault. For example, only a later record makes it repeat a failed commit."""
 VALUE_BYTES_MAX: Final = 1_000_000
-"""The maximum size of an input record's value. It is just below Kafka's default maximum batch size."""
+"""The maximum size of an input record. It is just below Kafka's default maximum batch size."""
 
 
 class Feed(NamedTuple):
@@ -32,21 +38,34 @@ class Feed(NamedTuple):
     """
 
     topic: str
-    values: Sequence[bytes] = ()
+    values: Sequence[bytes | None] = ()
     records: int | None = None
     """The number of records that the user has asked for."""
+    keys: Sequence[bytes | None] = ()
+    headers: Sequence[Headers] = ()
+    """The key and the headers that go with each value. Only exported records have them."""
+    notes: Sequence[str] = ()
+    """Messages for the user about how the files were read."""
 
     @property
     def size(self) -> int:
         """The number of records to write if the audit uses a fixed amount of input."""
-        return self.records or len(self.values) or DEFAULT_RECORDS
+        return self.records or (max(len(self.values), FILE_RECORDS_MIN) if self.values else DEFAULT_RECORDS)
 
-    def value(self, number: int) -> bytes:
-        return self.values[number % len(self.values)] if self.values else b"%d" % number
+    def record(self, number: int) -> NewRecord:
+        if not self.values:
+            return NewRecord(None, b"%d" % number)
+        index = number % len(self.values)
+        return NewRecord(self.keys[index] if self.keys else None, self.values[index], self.headers[index] if self.headers else ())
+
+    def partition(self, number: int, partition_count: int) -> int:
+        """Choose a record's partition by its key, as a producer would, or round-robin if the file gave it no key."""
+        key = self.record(number).key
+        return number % partition_count if key is None else partition_of(key, partition_count)
 
 
 def parse_feed(text: str) -> Feed:
-    """Parse ``TOPIC`` or ``TOPIC=FILE``, where each line of the file is a record value.
+    """Parse ``TOPIC`` or ``TOPIC=FILE``.
 
     :raises ValueError: if the topic name is invalid or the file cannot be used.
     """
@@ -56,20 +75,37 @@ def parse_feed(text: str) -> Feed:
     if not has_file:
         return Feed(topic)
     try:
-        values = [line for line in as_utf8(Path(name).read_bytes()).splitlines() if line]
+        records, notes = read_samples(Path(name))
     except OSError as e:
         raise ValueError(f"The file {name!r} cannot be read: {e.strerror or e}.") from None
-    if not values or max(map(len, values)) > VALUE_BYTES_MAX:
-        raise ValueError(f"The file {name!r} must contain one value per line, each at most {VALUE_BYTES_MAX:,} bytes.")
-    return Feed(topic, values)
+    except FormatError as e:
+        raise ValueError(f"The file {name!r} cannot be used as a feed. {e}") from None
+    if not records:
+        raise ValueError(f"The file {name!r} is empty. It must contain one value per line, a JSON array or exported records.")
+    for number, record in enumerate(records, 1):
+        if len(record.key or b"") + len(record.value or b"") + size_of_headers(record.headers) > VALUE_BYTES_MAX:
+            raise ValueError(f"Record {number:,} in {name!r} is larger than {VALUE_BYTES_MAX:,} bytes.")
+    return Feed(
+        topic,
+        [record.value for record in records],
+        keys=[record.key for record in records],
+        headers=[record.headers for record in records],
+        notes=[f"{name}: {note}" for note in notes],
+    )
 
 
 def parse_feeds(texts: Iterable[str], records: int | None) -> list[Feed]:
     """Parse the ``--feed`` options. If several options name the same topic, their files are concatenated."""
-    values: dict[str, list[bytes]] = {}
+    feeds: dict[str, Feed] = {}
     for feed in map(parse_feed, texts):
-        values.setdefault(feed.topic, []).extend(feed.values)
-    return [Feed(topic, lines, records) for topic, lines in values.items()]
+        earlier = feeds.get(feed.topic, Feed(feed.topic, records=records))
+        feeds[feed.topic] = earlier._replace(
+            values=[*earlier.values, *feed.values],
+            keys=[*earlier.keys, *feed.keys],
+            headers=[*earlier.headers, *feed.headers],
+            notes=[*earlier.notes, *feed.notes],
+        )
+    return list(feeds.values())
 
 
 @contextmanager
@@ -95,9 +131,10 @@ def feeding(host: ClusterHost, feeds: Sequence[Feed]) -> Iterator[None]:
 
 def _write(client: KafkaClient, feed: Feed, stopping: threading.Event) -> None:
     for number in itertools.count():
-        batch = build_batch([Record(offset=0, timestamp=int(time.time() * 1000), key=None, value=feed.value(number), headers=())])
+        record = feed.record(number)
+        batch = build_batch([Record(0, int(time.time() * 1000), record.key, record.value, record.headers)])
         # Skip a partition without a leader, so that the other partitions still receive records.
         with suppress(ClientError):
-            write_first(client, feed.topic, batch, number % len(client.topic(feed.topic).partitions))
+            write_first(client, feed.topic, batch, feed.partition(number, len(client.topic(feed.topic).partitions)))
         if stopping.wait(INTERVAL_S):
             return

@@ -45,7 +45,9 @@ def numbers_in(feed: Feed, stage: Stage) -> range:
 
 
 def numbered_record(feed: Feed, number: int) -> NewRecord:
-    return NewRecord(b"%d" % number, feed.value(number))
+    """Return an input record. Its number becomes its key, unless it has a key already."""
+    record = feed.record(number)
+    return record._replace(key=b"%d" % number) if record.key is None else record
 
 
 class FiniteFeed:
@@ -68,6 +70,7 @@ class FiniteFeed:
         """The partition and offset of each written record, keyed by topic and record number. Read this only while :attr:`is_writing` is
         false.
         """
+        self.topics_with_own_keys = {feed.topic for feed in feeds if any(key is not None for key in feed.keys)}
         self.released = 0 if feeds else len(Stage)
         """How many of the three input stages (before, during and after the fault) have been queued for writing."""
 
@@ -88,9 +91,10 @@ class FiniteFeed:
             self._writes.append(self._writer.submit(self._write_stage, Stage(self.released), interval_s))
 
     def insert(self, extra: ExtraRecord) -> None:
-        """Write one extra record to the first partition of each input topic, after the records that are already queued."""
+        """Write one extra record to the partition of each input topic's first record, after the records that are already queued."""
         for feed in self._feeds:
-            self._writes.append(self._writer.submit(self._write, TopicPartition(feed.topic, 0), [extra(feed)]))
+            partition = TopicPartition(feed.topic, feed.partition(0, len(self.partitions[feed.topic])))
+            self._writes.append(self._writer.submit(self._write, partition, [extra(feed)]))
 
     def close(self) -> None:
         self._closing.set()
@@ -109,7 +113,7 @@ class FiniteFeed:
         partitions = self.partitions[feed.topic]
         batches = defaultdict(list)
         for number in numbers:
-            batches[partitions[number % len(partitions)]].append(number)
+            batches[TopicPartition(feed.topic, feed.partition(number, len(partitions)))].append(number)
         for partition, batch in batches.items():
             self._write(partition, [numbered_record(feed, number) for number in batch])
             _, last_offset = self._producers[feed.topic].last_written

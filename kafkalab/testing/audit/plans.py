@@ -33,8 +33,8 @@ class AuditSetup:
     processing the remaining input.
     """
     expectation: Expectation | None = None
-    """The delivery guarantee to check. By default (None), the audit checks at-least-once delivery if the application processes a finite set
-    of records. Otherwise, it checks only that the application recovers.
+    """The delivery guarantee to check. By default (None), the audit checks at-least-once delivery for the records that it can compare,
+    and names those that it cannot.
     """
     matchers: Mapping[str, Matcher] = field(default_factory=dict)
     output_topics: Sequence[str] = ()
@@ -47,6 +47,11 @@ class AuditSetup:
     @property
     def checks_records(self) -> bool:
         return self.expectation is not Expectation.RECOVERY
+
+    @property
+    def requires_comparison(self) -> bool:
+        """Whether the user asked for a comparison of records. Only then is the result inconclusive if some cannot be compared."""
+        return self.checks_records and bool(self.expectation or self.matchers or self.output_topics)
 
     @property
     def finite_feeds(self) -> Sequence[Feed]:

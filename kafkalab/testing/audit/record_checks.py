@@ -22,7 +22,7 @@ def check_verification(case: Case) -> Case:
 
 def without_records(setup: AuditSetup, baseline: Case) -> tuple[Case, Reference | None]:
     """Evaluate the baseline (fault-free) run when there are no records to compare, because the application wrote none or never finished.
-    The result is inconclusive if any command-line option requires a record comparison.
+    The result is inconclusive if the user asked for a comparison.
     """
     if baseline.run is not None and baseline.run.records is not None:
         reason = "It had no records to read, and wrote none. Supply input with --feed."
@@ -30,7 +30,7 @@ def without_records(setup: AuditSetup, baseline: Case) -> tuple[Case, Reference 
         reason = "It never became idle. Increase --time-limit, or use --output to compare only the topics that depend on the feed."
     else:
         reason = "It was still writing. If it writes a finite set of records, increase --watch."
-    if setup.expectation or setup.feeds or setup.matchers or setup.output_topics:
+    if setup.requires_comparison:
         return baseline.amended(AuditVerdict.INCONCLUSIVE, reason), Reference(RunRecords(), (reason,))
     return baseline.amended(baseline.verdict, f"{reason} Only recovery is checked, because records cannot be compared."), None
 
@@ -48,18 +48,21 @@ def check_repeatability(setup: AuditSetup, baseline: Case, records: RunRecords, 
         if unread := progress.fed - progress.fetched:
             note = f"It never fetched {len(unread):,} of the {len(progress.fed):,} records fed to {topic}, so those are not checked."
             baseline = baseline.amended(baseline.verdict, note)
-    doubts = list(reference.doubts)
+    doubts = [f"It never stopped writing to {topic}." for topic in sorted(records.endless_topics)] + list(reference.doubts)
     for topic in sorted({*setup.output_topics, *setup.matchers} - {ANY_TOPIC, *records.outputs}):
         doubts.append(f"No output was found in {topic}. Check the topic names in --output and --match.")
-    if not records.outputs and not setup.verify:
+    if not (records.outputs or records.endless_topics or setup.verify):
         advice = "It wrote no records, so the audit sees only what it fetched and committed. Use --verify to check its effects."
         if setup.expectation is Expectation.EXACTLY_ONCE:
             doubts.append(advice)
         else:
             baseline = baseline.amended(baseline.verdict, advice)
+    baseline = replace(baseline, comparisons=reference.compare(records))
+    if doubts and setup.requires_comparison:
+        return baseline.amended(AuditVerdict.INCONCLUSIVE, " ".join(doubts)), replace(reference, doubts=tuple(doubts))
     if doubts:
-        baseline = baseline.amended(AuditVerdict.INCONCLUSIVE, " ".join(doubts))
-    return replace(baseline, comparisons=reference.compare(records)), replace(reference, doubts=tuple(doubts))
+        baseline = baseline.amended(baseline.verdict, " ".join([*doubts, "Those records are not compared."]))
+    return baseline, replace(reference, doubts=())
 
 
 def check_records(setup: AuditSetup, plan: TrialPlan, case: Case) -> Case:
@@ -76,10 +79,10 @@ def check_records(setup: AuditSetup, plan: TrialPlan, case: Case) -> Case:
     # result per input offset, and the two copies have different offsets.
     is_duplicate_expected = plan.fault is DUPLICATE_RECORD and "EndTxn" in plan.baseline.apis
     allows_duplicates = setup.expectation is not Expectation.EXACTLY_ONCE or is_duplicate_expected
-    # If the output can be checked directly, do not require the application to commit every input offset. It must still commit at least once
-    # after the fault.
-    has_results = reference.records.outputs or setup.verify
-    uncommitted_max = {feed.topic: max(0, len(numbers_in(feed, Stage.AFTER_FAULT)) - 1) for feed in setup.feeds if has_results}
+    # An uncommitted record is not lost, so every offset must be committed only if a requested comparison has no other evidence. Otherwise,
+    # the application must commit at least once after the fault.
+    is_lenient = reference.records.outputs or setup.verify or not setup.requires_comparison
+    uncommitted_max = {feed.topic: max(1, len(numbers_in(feed, Stage.AFTER_FAULT)) - 1) for feed in setup.feeds if is_lenient}
     if found := violations(comparisons, allows_duplicates=allows_duplicates, uncommitted_max=uncommitted_max):
         case = case.amended(AuditVerdict.FAILED, " ".join(found))
     case = check_verification(case)

@@ -14,6 +14,7 @@ from xml.etree import ElementTree
 from kafkalab.analysis.ledger.statement import in_words
 from kafkalab.analysis.recording.file import open_command_line
 from kafkalab.engine.common.texts import one_line
+from kafkalab.testing.audit.faults import FORMER_NAMES
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
 
@@ -93,10 +94,11 @@ def as_junit(report: Report) -> str:
     suite = ElementTree.SubElement(root, "testsuite", {"name": one_line(f"kafkalab audit -- {shlex.join(report.command)}"), **counts})
     for case in report.cases:
         test = ElementTree.SubElement(suite, "testcase", classname=SUITE, name=case.name, time=f"{_duration_s(case):.3f}")
-        if case.counts:
+        former_name = {"former_name": FORMER_NAMES[case.name]} if case.name in FORMER_NAMES else {}
+        if values := {**case.counts, **former_name}:
             properties = ElementTree.SubElement(test, "properties")
-            for name, count in case.counts.items():
-                ElementTree.SubElement(properties, "property", name=name, value=str(count))
+            for name, value in values.items():
+                ElementTree.SubElement(properties, "property", name=name, value=str(value))
         if case.verdict in (AuditVerdict.FAILED, AuditVerdict.INCONCLUSIVE, AuditVerdict.NOT_APPLICABLE):
             ElementTree.SubElement(test, "failure" if case.verdict is AuditVerdict.FAILED else "skipped", message=one_line(case.text))
         lines = [
@@ -126,7 +128,8 @@ def is_report(head: bytes) -> bool:
 
 def _case_fields(case: Case) -> dict[str, Any]:
     return {
-        "fault": case.name,
+        "name": case.name,
+        "fault": FORMER_NAMES.get(case.name, case.name),
         "verdict": case.verdict,
         "text": case.text,
         "recovery_s": None if case.recovery_s is None else round(case.recovery_s, 3),

@@ -33,22 +33,39 @@ class RecordTracker:
     """Reads the output topics as a ``read_committed`` consumer would, and tracks the application's progress through its input records.
 
     :param output_topics: the topics to read. None selects all topics except the input topics and internal topics.
+    :param endless_topics: further topics to leave out if ``output_topics`` is None.
     """
 
     def __init__(
-        self, client: KafkaClient, feed: FiniteFeed, output_topics: Collection[str] | None, matchers: Mapping[str, Matcher]
+        self,
+        client: KafkaClient,
+        feed: FiniteFeed,
+        output_topics: Collection[str] | None,
+        endless_topics: Collection[str],
+        matchers: Mapping[str, Matcher],
     ) -> None:
         self._client, self._feed, self._output_topics, self._matchers = client, feed, output_topics, matchers
         self.fetches = Fetches(feed.partitions)
         self.has_open_transaction = False
-        self.changed_at = time.monotonic()
-        """When :meth:`refresh` last found that the application had fetched, committed or written more records."""
+        self._endless_topics = frozenset(endless_topics)
+        self._consumed_at = time.monotonic()
+        self._written_at: dict[str, float] = {}
         self._groups: set[str] = set()
         self._is_transactional = False
         self._inputs: dict[str, Input] = {}
         self._outputs: dict[str, Output] = {}
         self._end_offsets: dict[TopicPartition, int] = {}
         self._read_offsets: dict[TopicPartition, int] = {}
+
+    @property
+    def changed_at(self) -> float:
+        """When :meth:`refresh` last found that the application had fetched, committed or written more records."""
+        return max([self._consumed_at, *self._written_at.values()])
+
+    def leave_out_topics_written_since(self, moment: float) -> None:
+        """Stop tracking the output topics that have grown since the given monotonic time."""
+        self._endless_topics |= {topic for topic, written_at in self._written_at.items() if written_at > moment}
+        self._written_at = {topic: written_at for topic, written_at in self._written_at.items() if written_at <= moment}
 
     def take(self, row: Row) -> None:
         """Process a completed request."""
@@ -66,14 +83,17 @@ class RecordTracker:
         end_offsets = self._list_ends(partitions, read_committed=True)
         self.has_open_transaction = self._is_transactional and end_offsets != self._list_ends(partitions, read_committed=False)
         inputs = self._read_inputs()
-        if (inputs, end_offsets) != (self._inputs, self._end_offsets):
-            self._inputs, self._end_offsets, self.changed_at = inputs, end_offsets, time.monotonic()
+        if inputs != self._inputs:
+            self._consumed_at = time.monotonic()
+        for partition, _ in end_offsets.items() - self._end_offsets.items():
+            self._written_at[partition.topic] = time.monotonic()
+        self._inputs, self._end_offsets = inputs, end_offsets
 
     def records(self) -> RunRecords:
         """Return the records that the application had read and written as of the last call to :meth:`refresh`."""
         for partition, end_offset in self._end_offsets.items():
             self._read_output(partition, end_offset)
-        return RunRecords(self._inputs, self._outputs)
+        return RunRecords(self._inputs, self._outputs, self._endless_topics)
 
     def _output_partitions(self) -> list[TopicPartition]:
         topics = self._client.retry(self._client.metadata).topics
@@ -83,7 +103,8 @@ class RecordTracker:
         if self._output_topics is not None:
             return topic in self._output_topics
         is_streams_topic = topic.endswith(STREAMS_SUFFIXES) and topic.startswith(tuple(f"{group}-" for group in self._groups))
-        return not (topic in self._feed.partitions or topic.startswith("__") or topic == SCHEMAS_TOPIC or is_streams_topic)
+        is_internal = topic.startswith("__") or topic == SCHEMAS_TOPIC or is_streams_topic
+        return not (is_internal or topic in self._feed.partitions or topic in self._endless_topics)
 
     def _list_ends(self, partitions: Collection[TopicPartition], *, read_committed: bool) -> dict[TopicPartition, int]:
         listed = list_offsets(self._client, dict.fromkeys(partitions, LATEST), read_committed=read_committed)
@@ -97,6 +118,7 @@ class RecordTracker:
                 fed=frozenset(locations),
                 fetched=frozenset(number for number, (partition, offset) in locations.items() if offset in delivered[partition]),
                 committed=frozenset(number for number, (partition, offset) in locations.items() if offset < committed.get(partition, 0)),
+                is_keyed_by_number=topic not in self._feed.topics_with_own_keys,
             )
             for topic, locations in self._feed.locations.items()
         }

@@ -40,7 +40,8 @@ class Watch:
         self._fault = plan.fault if plan else None
         self._reference = plan.reference if plan else None
         self._tracks_records = setup.checks_records if plan is None else plan.reference is not None
-        self._tracker = RecordTracker(testbed.client, testbed.feed, self._output_topics(), setup.matchers)
+        endless_topics = plan.baseline.records.endless_topics if plan and plan.baseline.records else ()
+        self._tracker = RecordTracker(testbed.client, testbed.feed, self._output_topics(), endless_topics, setup.matchers)
         self._history = RequestHistory(keeps_rows=False)
         self._script = self._inject()
         self._watch_ms, self._limit_ms = setup.watch_s * 1000, setup.time_limit_s * 1000
@@ -242,8 +243,11 @@ class Watch:
         )
 
     def _final_records(self, status: int | None) -> RunRecords | None:
-        is_endless = self._plan is None and status is None and self._idle_ms < self._watch_ms / 2
-        if not self._tracks_records or is_endless:
+        is_running_baseline = self._plan is None and status is None
+        if is_running_baseline and self._feed.partitions and not self._setup.requires_comparison:
+            # A service may report its health forever. Its other topics can still show that it loses records.
+            self._tracker.leave_out_topics_written_since((self._refreshed_ms - self._watch_ms) / 1000)
+        if not self._tracks_records or (is_running_baseline and self._idle_ms < self._watch_ms / 2):
             return None
         # If the fault stopped a broker, that broker must be running again before its partitions can be read.
         if isinstance(self._fault, Fault) and self._testbed.description:

@@ -57,6 +57,32 @@ while not (order := consumer.poll()).error():
     producer.flush()
     consumer.commit(order, asynchronous=False)
 """
+REPORTS_HEALTH = """
+import os, sys
+from confluent_kafka import Consumer, Producer
+servers = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+config = {"group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False}
+producer, consumer = Producer(servers), Consumer(servers | config)
+consumer.subscribe(["orders"])
+while True:
+    orders = consumer.consume(10, 0.5)
+    if orders and sys.argv[1] == "commits early":
+        consumer.commit(asynchronous=False)
+    for order in orders:
+        producer.produce("invoices", order.value(), order.key() + dict(order.headers())["region"])
+    producer.produce("health", b"alive")
+    producer.flush()
+    if orders and sys.argv[1] == "correct":
+        consumer.commit(asynchronous=False)
+"""
+NEEDS_MANY_RECORDS_WITHOUT_KEYS = """
+import os
+from confluent_kafka import Consumer
+consumer = Consumer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "group.id": "job", "auto.offset.reset": "earliest"})
+consumer.subscribe(["orders"])
+for _ in range(150):
+    assert consumer.poll().key() is None
+"""
 SLEEPS = """
 import os, pathlib, signal, subprocess, sys, time
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
@@ -95,7 +121,7 @@ def test_a_quick_program_survives_a_moved_leader_and_not_a_failed_commit(tmp_pat
 @pytest.mark.timeout(600)
 def test_every_fault_that_can_apply_reaches_a_program_that_sends_one_record(tmp_path: Path) -> None:
     _, cases = audited(tmp_path, 0, "--topic", "orders", "--watch", "100", "--", sys.executable, "-c", SENDS_ONE)
-    assert verdicts(cases, "recovered") == {"lost-answer", "moved-leader", "killed-leader", "rolling-restart", "crash-during-write"}
+    assert verdicts(cases, "recovered") == {"lost-response", "moved-leader", "killed-leader", "rolling-restart", "crash-during-write"}
     assert verdicts(cases, "not applicable") == {
         "failed-commit",
         "expired-session",
@@ -122,7 +148,7 @@ def test_a_careful_service_recovers_from_every_fault(tmp_path: Path) -> None:
 @pytest.mark.timeout(900)
 def test_a_careless_service_fails(tmp_path: Path) -> None:
     _, cases = audited(tmp_path, 1, *SERVICE, "--expect", "recovery", "--", sys.executable, str(HERE / "careless.py"))
-    assert verdicts(cases, "failed") >= {"lost-answer", "failed-commit", "killed-leader"}
+    assert verdicts(cases, "failed") >= {"lost-response", "failed-commit", "killed-leader"}
     assert "REBALANCE_IN_PROGRESS" in cases["failed-commit"]["output"]
     assert "commits-each-record" in {finding["kind"] for finding in cases["no-fault"]["findings"]}
 
@@ -169,6 +195,8 @@ def test_a_job_that_stops_at_the_end_of_the_log_gets_its_feed_in_advance(tmp_pat
 @pytest.mark.timeout(600)
 def test_state_between_runs_is_inconclusive_until_it_is_reset(tmp_path: Path) -> None:
     arguments = (
+        "--expect",
+        "at-least-once",
         "--brokers",
         "1",
         "--topic",
@@ -184,9 +212,32 @@ def test_state_between_runs_is_inconclusive_until_it_is_reset(tmp_path: Path) ->
     )
     text, cases = audited(tmp_path / "kept", 3, *arguments)
     assert verdicts(cases, "inconclusive") == set(cases) and "Two fault-free runs wrote 1 and 2 records" in text
+    audited(tmp_path / "not requested", 0, *arguments[2:])
     audited(tmp_path / "reset", 0, "--reset", "echo x> runs", *arguments)
     text, cases = audited(tmp_path / "broken", 3, "--reset", "exit 7", *arguments)
     assert "The --reset command exited with status 7." in text and not cases
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(600)
+@pytest.mark.parametrize(("behavior", "status"), [("correct", 0), ("commits early", 1)])
+def test_a_health_topic_neither_fails_a_service_nor_hides_its_losses(tmp_path: Path, behavior: str, status: int) -> None:
+    exported = [{"partition": 0, "offset": n, "key": f"order-{n}", "value": "paid", "headers": {"region": "-eu"}} for n in range(30)]
+    (tmp_path / "orders.json").write_text(json.dumps(exported, indent=2))
+    options = ("--brokers", "1", "--topic", "orders:3", "--topic", "invoices", "--topic", "health", "--feed", "orders=orders.json")
+    limits = ("--fault", "crash-after-commit", "--watch", "8", "--time-limit", "25")
+    text, cases = audited(tmp_path, status, *options, *limits, "--", sys.executable, "-c", REPORTS_HEALTH, behavior)
+    (written,) = (comparison for comparison in cases["crash-after-commit"]["comparisons"] if comparison["action"] == "wrote")
+    assert (written["topic"], written["expected"], bool(written["missing"])) == ("invoices", 30, bool(status)), text
+    assert all(re.fullmatch(r"order-\d+-eu", key) for key in written["missing_examples"])
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(600)
+def test_a_job_that_was_written_for_an_endless_feed_passes(tmp_path: Path) -> None:
+    options = ("--brokers", "1", "--feed", "orders", "--fault", "moved-leader", "--watch", "60")
+    _, cases = audited(tmp_path, 0, *options, "--", sys.executable, "-c", NEEDS_MANY_RECORDS_WITHOUT_KEYS)
+    assert [case["verdict"] for case in cases.values()] == ["passed", "recovered"]
 
 
 @pytest.mark.thorough

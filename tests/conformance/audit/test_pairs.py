@@ -52,7 +52,7 @@ PAIRS = (
     Pair("node/poison_pill.mjs", "malformed-record", MISSING, (*FEED, "--time-limit", "40")),
     Pair("node/starts_at_latest.mjs", "crash-during-write", MISSING),
     Pair("go/single_session", "second-instance", r"A second instance joined. The application exited with status 0"),
-    Pair("go/retried_write", "lost-answer", r"1 duplicated \(e.g. key payment-0\)", (*JOB, *EXACTLY_ONCE)),
+    Pair("go/retried_write", "lost-response", r"1 duplicated \(e.g. key payment-0\)", (*JOB, *EXACTLY_ONCE)),
 )
 
 

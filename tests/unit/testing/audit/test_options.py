@@ -8,6 +8,7 @@ import os
 import sys
 from dataclasses import replace
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 from typer.testing import CliRunner
@@ -75,4 +76,8 @@ def test_strict_fails_a_case_with_a_warning_and_an_earlier_report_is_replaced(
         done = CliRunner().invoke(commands, ["audit", *options, *files, "--fault", "lost-answer", "--", sys.executable])
         assert done.exit_code == status, done.output
     assert [case["verdict"] for case in json.loads(report.read_text())["cases"]] == ["passed", "failed" if status else "recovered"]
+    assert [(case["name"], case["fault"]) for case in json.loads(report.read_text())["cases"]][1] == ("lost-response", "lost-answer")
+    former_name = ElementTree.parse(junit).find(".//testcase[@name='lost-response']/properties/property[@name='former_name']")
+    assert former_name.get("value") == "lost-answer"
+    assert "lost-response" in done.output and "lost-answer" not in done.output.partition("rerun:")[0]
     assert ("With --strict, a warning fails the case." in junit.read_text()) == bool(status)

@@ -29,6 +29,7 @@ from kafkalab.testing.audit.verdicts import Case
 
 FED = frozenset(range(9))
 SETUP = AuditSetup(options=ClusterOptions(), command=["app"], templates={}, feeds=[Feed("orders", records=9)], watch_s=1, time_limit_s=1)
+AT_LEAST_ONCE = {"expectation": Expectation.AT_LEAST_ONCE}
 EXACTLY_ONCE = {"expectation": Expectation.EXACTLY_ONCE}
 
 
@@ -118,9 +119,14 @@ def test_differences_decide_the_verdict(faulty: Run, options: dict[str, Any], ve
         (run(""), run(""), EXACTLY_ONCE, "Use --verify"),
     ],
 )
-def test_an_unreliable_reference_is_inconclusive(first: Run, second: Run, options: dict[str, Any], reason: str) -> None:
-    cases = audit(first, second, first, **options)
+def test_an_unreliable_reference_is_inconclusive_if_a_comparison_was_requested(
+    first: Run, second: Run, options: dict[str, Any], reason: str
+) -> None:
+    cases = audit(first, second, first, **(options or AT_LEAST_ONCE))
     assert [case.verdict for case in cases] == ["inconclusive"] * 2 and reason in cases[0].text
+    if not options:
+        cases = audit(first, second, first)
+        assert [case.verdict for case in cases] == ["passed", "recovered"] and reason in cases[0].text
 
 
 def test_an_endless_producer_is_checked_for_recovery_unless_a_guarantee_is_requested() -> None:
@@ -128,6 +134,34 @@ def test_an_endless_producer_is_checked_for_recovery_unless_a_guarantee_is_reque
     baseline, case = audit(endless, endless, feeds=[])
     assert "Only recovery is checked" in baseline.text and case.verdict == "recovered"
     assert audit(endless, run(""), feeds=[], expectation=Expectation.AT_LEAST_ONCE)[1].verdict == "inconclusive"
+
+
+@pytest.mark.parametrize("options", [AT_LEAST_ONCE, {"matchers": {"": Matcher("key")}}, {"output_topics": ["invoices"]}])
+def test_a_fed_service_that_is_never_idle_is_inconclusive_only_on_request(options: dict[str, Any], snapshot) -> None:
+    endless = replace(run(""), records=None)
+    baseline, case = audit(endless, endless)
+    assert (baseline.verdict, case.verdict) == ("passed", "recovered") and baseline.text == snapshot
+    assert [case.verdict for case in audit(endless, run(""), **options)] == ["inconclusive"] * 2
+
+
+@pytest.mark.parametrize(("written", "verdict"), [("a:1 b:2", "recovered"), ("a:1", "failed")])
+def test_the_other_topics_are_compared_beside_an_endless_one(written: str, verdict: str, snapshot) -> None:
+    healthy = replace(run(""), records=replace(records("a:1 b:2"), endless_topics=frozenset({"health"})))
+    baseline, case = audit(healthy, healthy, run(written))
+    assert (baseline.verdict, case.verdict) == ("passed", verdict) and baseline.text == snapshot
+
+
+def test_an_application_that_cannot_use_the_fixed_feed_gets_an_endless_one(snapshot) -> None:
+    crashed = replace(run("", fetched=[]), status=1)
+    baseline, case = audit(crashed, crashed, run(""), run(""))
+    assert (baseline.verdict, case.verdict) == ("passed", "recovered") and baseline.text == snapshot
+    assert [case.verdict for case in audit(crashed, crashed, crashed)] == ["failed"]
+    assert [case.verdict for case in audit(crashed, crashed, **AT_LEAST_ONCE)] == ["failed"]
+
+
+@pytest.mark.parametrize(("committed", "options", "verdict"), [(8, {}, "recovered"), (8, AT_LEAST_ONCE, "failed"), (6, {}, "failed")])
+def test_a_consumer_without_output_must_commit_everything_only_on_request(committed: int, options: dict[str, Any], verdict: str) -> None:
+    assert audit(run(""), run(""), run("", committed=range(committed)), **options)[1].verdict == verdict
 
 
 def test_the_baseline_reports_input_that_was_never_fetched() -> None:

@@ -9,7 +9,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from kafkalab.engine.faults.classics import CLASSICS
+from kafkalab.engine.faults.classics import CLASSICS, classic_named
 from kafkalab.engine.faults.rule_checks import checked
 from kafkalab.testing.audit.faults import FAULTS, faults_named
 from kafkalab.testing.audit.output import KEPT_BYTES_MAX, OutputTail
@@ -25,9 +25,10 @@ NOT_RESUMED = replace(RESUMED, recovery_s=None)
 
 
 def test_audit_faults_are_the_presets_plus_two_node_faults() -> None:
-    assert list(FAULT) == [*CLASSICS, "killed-leader", "rolling-restart"]
+    assert [classic_named(name) for name in list(FAULT)[:-2]] == list(CLASSICS.values())
+    assert list(FAULT)[-2:] == ["killed-leader", "rolling-restart"]
     assert all(checked(fault.rule_for(api)).times == 1 and api in WORK_OF for fault in FAULTS for api in fault.apis)
-    assert faults_named(["killed-leader, lost-answer", "lost-answer"]) == (FAULT["lost-answer"], FAULT["killed-leader"])
+    assert faults_named(["killed-leader, lost-answer", "lost-response"]) == (FAULT["lost-response"], FAULT["killed-leader"])
 
 
 @pytest.mark.parametrize(
@@ -77,13 +78,13 @@ def test_a_program_has_to_work_without_a_fault(run: Run, words: str) -> None:
 
 
 def test_a_fault_applies_only_to_operations_the_client_uses() -> None:
-    assert [trigger_api(FAULT[name], ENDS) for name in ("lost-answer", "failed-commit", "moved-leader")] == ["Produce", None, "Produce"]
-    assert trigger_api(FAULT["lost-answer"], replace(ENDS, has_acknowledged_produce=False)) is None
+    assert [trigger_api(FAULT[name], ENDS) for name in ("lost-response", "failed-commit", "moved-leader")] == ["Produce", None, "Produce"]
+    assert trigger_api(FAULT["lost-response"], replace(ENDS, has_acknowledged_produce=False)) is None
 
 
 def test_no_character_breaks_a_report() -> None:
     odd = 'a\x00\x1b\ufffe\udc80]]><&"한'
-    case = Case("lost-answer", AuditVerdict.FAILED, odd, replace(ENDS, output=f"{odd}\r\nsecond"))
+    case = Case("lost-response", AuditVerdict.FAILED, odd, replace(ENDS, output=f"{odd}\r\nsecond"))
     report = Report(["run", odd], [case, Case("failed-commit", AuditVerdict.NOT_APPLICABLE, odd)], error=odd)
     shown = 'a\\x00\\x1b\\ufffe\\udc80]]><&"한'
     suite = ElementTree.fromstring(as_junit(report).encode())[0]
