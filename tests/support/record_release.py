@@ -1,21 +1,30 @@
-"""Adds the current modules, names and telemetry classes to the data of the compatibility tests.
+"""Adds the current modules, names, telemetry classes and documented commands to the data of the compatibility tests.
 
-Run ``python -m tests.support.record_release`` once for each release. Existing entries are never removed.
+Run ``python -m tests.support.record_release`` once for each release. Existing entries are never removed. To record only the commands of
+another source tree, such as an earlier release unpacked with ``git archive``, add ``--commands-of RELEASE DIRECTORY``.
 """
 
+import argparse
 import importlib
 import pkgutil
+import sys
+import tempfile
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import kafkalab
 from kafkalab.analysis.recording.file import save_recording
+from tests.support.released_commands.documented import RELEASED, ReleasedCommand, documented_commands, released_commands
+from tests.support.released_commands.running import ROOT, run_command
+from tests.support.released_commands.treatments import treatment_of
 from tests.unit.analysis.recording.samples import frame_of_everything, recording_of
 
 UNIT_TESTS = Path(__file__).parents[1] / "unit"
 MODULES = UNIT_TESTS / "compat" / "released-modules.txt"
 NAMES = UNIT_TESTS / "compat" / "released-names.txt"
 RECORDING = UNIT_TESTS / "analysis" / "recording" / f"all-classes-{kafkalab.__version__}.kafkalab"
+COMMANDS_AT_ONCE = 4
 
 
 def current_modules() -> list[str]:
@@ -54,16 +63,39 @@ def add_names(modules: list[str]) -> None:
     write_lines(NAMES, comments + [" ".join([name, *sorted(released[name])]) for name in sorted(released)])
 
 
+def add_commands(release: str, source: Path) -> None:
+    """Run the commands that the release is the first to document, and record their exit statuses. Failures are printed for review."""
+
+    def outcome(command: str) -> ReleasedCommand:
+        if treatment_of(command).why_not_run:
+            return ReleasedCommand(release, None, command)
+        with tempfile.TemporaryDirectory() as directory:
+            status, output = run_command(command, Path(directory), source)
+        sys.stderr.write(f"{status:>3} {command}\n{output if status else ''}")
+        return ReleasedCommand(release, status, command)
+
+    known = {released.command for released in released_commands()}
+    with ThreadPoolExecutor(COMMANDS_AT_ONCE) as pool:
+        added = list(pool.map(outcome, [command for command in documented_commands(source) if command not in known]))
+    write_lines(RELEASED, [*RELEASED.read_text(encoding="utf-8").splitlines(), *map(str, added)])
+
+
 def write_lines(path: Path, lines: list[str]) -> None:
     path.write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")
 
 
 def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--commands-of", nargs=2, metavar=("RELEASE", "DIRECTORY"))
+    if other := parser.parse_args().commands_of:
+        add_commands(other[0], Path(other[1]).resolve())
+        return
     if RECORDING.exists():
         raise SystemExit(f"Version {kafkalab.__version__} is already recorded. Update kafkalab/version.py first.")
     modules = current_modules()
     write_lines(MODULES, sorted({*MODULES.read_text(encoding="utf-8").split(), *modules}))
     add_names(modules)
+    add_commands(kafkalab.__version__, ROOT)
     save_recording(RECORDING, recording_of(frame_of_everything()))
 
 

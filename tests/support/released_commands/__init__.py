@@ -1,0 +1,1 @@
+"""Finds the commands that a release documents, and runs them on correct programs."""
