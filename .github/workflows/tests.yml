@@ -62,9 +62,9 @@ jobs:
           docker exec kafka /opt/kafka/bin/kafka-topics.sh "${topic[@]}" --create
           echo first | docker exec -i kafka kafka-console-producer "${topic[@]}"
           docker exec kafka kafka-console-consumer "${topic[@]}" --from-beginning --max-messages 1 | grep -x first
-          curl --fail http://localhost:8081/subjects
+          curl --fail --max-time 60 http://localhost:8081/subjects
           token=$(docker exec kafka kafkalab ctl env --json | jq -r .KAFKALAB_TOKEN)
-          curl --fail -H "Authorization: Bearer $token" http://localhost:9900/v1/ledger/orders
+          curl --fail --max-time 60 -H "Authorization: Bearer $token" http://localhost:9900/v1/ledger/orders
           docker stop kafka
           test "$(docker wait kafka)" = 0
       - name: Test with Testcontainers

@@ -26,7 +26,7 @@ class LabSession(Session):
 
     # Declare the signal's argument as object rather than str. Otherwise, Qt would convert the translatable message to a plain string, which
     # cannot be translated.
-    _lab_ended = Signal(object)
+    _contact_lost = Signal(object)
 
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings, lab: RunningLab) -> None:
         cluster, host, reader = ClusterModel(), LabMirror(lab), DeferredReader()
@@ -34,8 +34,8 @@ class LabSession(Session):
         super().__init__(app, switcher, settings, cluster, CommandGateway(host, node_name=cluster.node_name), reader)
         self.host = host
         self.window.context.restrict(pages=lambda _page, _tab: "", actions=_unavailable_reason)
-        host.on_ended = self._lab_ended.emit
-        self._lab_ended.connect(self._show_error, Qt.ConnectionType.QueuedConnection)
+        host.on_ended = host.on_silent = self._contact_lost.emit
+        self._contact_lost.connect(self._show_error, Qt.ConnectionType.QueuedConnection)
         self.gateway.finished.connect(self._command_finished)
 
     def programs_in_use(self) -> list[str]:

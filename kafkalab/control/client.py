@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import http.client
 import json
+import selectors
+import socket
+import time
 from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
@@ -11,13 +14,18 @@ from http import HTTPStatus
 from typing import Any, Final, Self
 from urllib.parse import urlsplit
 
-from kafkalab.control.discovery import API_VERSION, VERSION_MISMATCH, RunningLab
+from kafkalab.control.discovery import API_VERSION, VERSION_MISMATCH, RunningLab, running_labs
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.errors import HostError
 from kafkalab.version import __version__
 
 NOTICE_HEADER: Final = "KafkaLab-Notice"
 CONNECT_TIMEOUT_S: Final = 10.0
+PROBE_INTERVAL_S: Final = 20.0
+"""How long to wait for a response before checking that the server still responds."""
+PROBE_TIMEOUT_S: Final = 10.0
+RESPONSE_TIMEOUT_S: Final = 3600.0
+"""The limit for an operation on a server that responds to probes. Downloads and migrations can take many minutes."""
 
 
 class ControlError(HostError):
@@ -32,9 +40,19 @@ class ControlError(HostError):
         self.kafka_error = kafka_error
 
 
+def timeout_of(arguments: Mapping[str, object]) -> float | None:
+    """Return the ``timeout`` argument of an operation, if it has one."""
+    timeout = arguments.get("timeout")
+    return timeout if isinstance(timeout, int | float) else None
+
+
 @dataclass(frozen=True)
 class ControlClient:
-    """Sends requests to one cluster's control API. All methods are thread-safe, and raise :class:`ControlError` on failure."""
+    """Sends requests to one cluster's control API. All methods are thread-safe, and raise :class:`ControlError` on failure.
+
+    A slow operation and a suspended process both look like silence. While the client waits for a response, it therefore probes the server
+    on a second connection, and gives up if the probe gets no response either.
+    """
 
     url: str
     token: str = field(repr=False)
@@ -48,29 +66,79 @@ class ControlClient:
 
     def post(self, path: str, arguments: Mapping[str, object] | None = None) -> Any:
         """Call an operation, such as ``commands/kill``, and return its decoded JSON result."""
-        with self.open(path, json.dumps(arguments or {}).encode()) as response:
+        with self.open(path, json.dumps(arguments or {}).encode(), expected_s=timeout_of(arguments or {})) as response:
             return json.load(response)
 
     @contextmanager
     def open(
-        self, path: str, body: bytes | None = None, *, accept: str = "application/json", timeout_s: float | None = None
+        self,
+        path: str,
+        body: bytes | None = None,
+        *,
+        accept: str = "application/json",
+        timeout_s: float | None = None,
+        expected_s: float | None = None,
+        is_stream: bool = False,
     ) -> Iterator[http.client.HTTPResponse]:
         """Send a POST request, or a GET request if there is no body, and yield the successful response.
 
-        :param timeout_s: how long each read may take. By default there is no limit, because operations have their own timeouts.
+        :param timeout_s: a fixed limit for each read, instead of probes.
+        :param expected_s: the operation's own timeout. The first probe is sent after this time.
+        :param is_stream: once the response has begun, wait for more of it without a limit.
         """
         headers = {"Authorization": f"Bearer {self.token}", "Accept": accept, "Content-Type": "application/json"}
         try:
             with closing(self._connect()) as connection:
-                connection.sock.settimeout(timeout_s)
+                sock = connection.sock
+                sock.settimeout(PROBE_INTERVAL_S + PROBE_TIMEOUT_S if timeout_s is None else timeout_s)
                 connection.request("GET" if body is None else "POST", f"/v{API_VERSION}/{path}", body, headers)
+                if timeout_s is None:
+                    self._wait_for_response(sock, PROBE_INTERVAL_S if expected_s is None else expected_s)
                 with connection.getresponse() as response:
                     if response.status != HTTPStatus.OK:
                         raise self._error(response)
+                    if is_stream:
+                        sock.settimeout(None)
                     yield response
+        except TimeoutError as e:
+            raise ControlError(self._timeout_message()) from e
         except (OSError, http.client.HTTPException) as e:
             text = translatable("The cluster at {url} did not respond ({reason}). Check that it is still running.")
             raise ControlError(text.format(url=self.url, reason=getattr(e, "strerror", None) or e)) from e
+
+    def _wait_for_response(self, sock: socket.socket, first_probe_s: float) -> None:
+        deadline = time.monotonic() + RESPONSE_TIMEOUT_S
+        wait_s = min(RESPONSE_TIMEOUT_S, first_probe_s)
+        with selectors.DefaultSelector() as selector:
+            selector.register(sock, selectors.EVENT_READ)
+            while not selector.select(wait_s):
+                if time.monotonic() >= deadline:
+                    text = translatable("The cluster at {url} did not finish the operation within {seconds:g} s. Check its log.")
+                    raise ControlError(text.format(url=self.url, seconds=RESPONSE_TIMEOUT_S))
+                if self._is_silent() and not selector.select(0):
+                    raise TimeoutError
+                wait_s = PROBE_INTERVAL_S
+
+    def _is_silent(self) -> bool:
+        try:
+            with closing(self._connect()) as connection:
+                connection.sock.settimeout(PROBE_TIMEOUT_S)
+                # Send no token, so that the server rejects the request at once, however many operations are in progress.
+                connection.request("GET", "/")
+                connection.getresponse().close()
+        except (OSError, http.client.HTTPException) as e:
+            # After any other failure, such as a server that is shutting down, the first connection reports the outcome.
+            return isinstance(e, TimeoutError)
+        return False
+
+    def _timeout_message(self) -> str:
+        pid = next((lab.pid for lab in running_labs() if lab.url == self.url), None)
+        name = self.url if pid is None else translatable("{url} (process {pid})").format(url=self.url, pid=pid)
+        text = translatable(
+            "The cluster at {name} does not respond. Check whether it is suspended or paused in a debugger. "
+            "The operation may still run when it resumes."
+        )
+        return text.format(name=name)
 
     def _connect(self) -> http.client.HTTPConnection:
         try:

@@ -16,7 +16,7 @@ from typing import Any, Final
 from kafkalab.analysis.recording.classes import Layouts, current_layouts
 from kafkalab.analysis.recording.frames import MALFORMED, RecordedFrame, decode_frames
 from kafkalab.client.security import ClusterAccess
-from kafkalab.control.client import ControlClient, ControlError
+from kafkalab.control.client import ControlClient, ControlError, timeout_of
 from kafkalab.control.discovery import RunningLab, why_incompatible
 from kafkalab.control.operations import OPERATIONS, PREFIX
 from kafkalab.control.published import PUBLISHED
@@ -35,6 +35,7 @@ from kafkalab.lab.snapshot import keys_of_host
 
 FIRST_FRAME_TIMEOUT_S: Final = 60.0
 CATCH_UP_TIMEOUT_S: Final = 5.0
+SILENCE_TIMEOUT_S: Final = 15.0
 
 
 class LabMirror(ClusterProxy):
@@ -44,6 +45,8 @@ class LabMirror(ClusterProxy):
         self.hub: Final = TelemetryHub()
         self.on_ended: Callable[[str], None] = lambda reason: None
         """Called from a background thread if the stream ends before :meth:`close` is called."""
+        self.on_silent: Callable[[str], None] = lambda reason: None
+        """Called from a background thread when the cluster stops sending updates. The mirror catches up if the cluster resumes."""
         self._lab = lab
         self._client = ControlClient(lab.url, lab.token)
         self._changed = threading.Condition()
@@ -63,6 +66,7 @@ class LabMirror(ClusterProxy):
         threading.Thread(target=self._run, name="kafkalab-mirror", daemon=True).start()
         self._wait_for_frame(0.0, FIRST_FRAME_TIMEOUT_S)
         self._require_host_info()
+        threading.Thread(target=self._watch_for_silence, name="kafkalab-mirror-watch", daemon=True).start()
 
     def wait_until_ready(self, timeout: float) -> None:
         """Return immediately. The UI can connect to a cluster in any state, even if all its brokers are down."""
@@ -78,8 +82,9 @@ class LabMirror(ClusterProxy):
         operation = OPERATIONS[method]
         arguments = inspect.signature(operation.definition.method).bind(None, *args, **named).arguments
         del arguments["self"]
+        path = operation.post_path.removeprefix(f"{PREFIX}/")
         try:
-            with self._client.open(operation.post_path.removeprefix(f"{PREFIX}/"), encode(arguments)) as response:
+            with self._client.open(path, encode(arguments), expected_s=timeout_of(arguments)) as response:
                 body = response.read()
         except ControlError as e:
             if e.kafka_error in Errors.__members__:
@@ -119,6 +124,17 @@ class LabMirror(ClusterProxy):
         with self._changed:
             self._changed.wait_for(lambda: self._frame_ms > after_ms or self._end_reason, timeout_s)
 
+    def _watch_for_silence(self) -> None:
+        was_silent = False
+        while not self._end_reason:
+            last_ms = self._frame_ms
+            self._wait_for_frame(math.inf, SILENCE_TIMEOUT_S)
+            is_silent = self._frame_ms == last_ms
+            if is_silent and not was_silent and not self._end_reason:
+                text = translatable("The cluster {name} has stopped sending updates. Check whether its process is suspended.")
+                self.on_silent(text.format(name=self._lab.name))
+            was_silent = is_silent
+
     def _run(self) -> None:
         reason: str = translatable("The cluster {name} has exited. You can still rewind to see what happened.").format(name=self._lab.name)
         try:
@@ -138,8 +154,8 @@ class LabMirror(ClusterProxy):
 
     def _follow_stream(self) -> None:
         layouts: Layouts | None = None
-        # Read without a timeout. The cluster may be running inside a test process that is paused in a debugger.
-        with self._client.open("stream") as response:
+        # Stay connected if the stream falls silent. The cluster may be running inside a test process that is paused in a debugger.
+        with self._client.open("stream", expected_s=FIRST_FRAME_TIMEOUT_S, is_stream=True) as response:
             for message in read_messages(response):
                 if self._end_reason:
                     return

@@ -52,7 +52,8 @@ func lab[T any](t *testing.T, operation string, arguments args) (result T) {
 	request, err := http.NewRequest("POST", os.Getenv("KAFKALAB_URL")+"/v1/"+operation, bytes.NewReader(body))
 	check(t, err)
 	request.Header.Set("Authorization", "Bearer "+os.Getenv("KAFKALAB_TOKEN"))
-	response, err := http.DefaultClient.Do(request)
+	client := http.Client{Timeout: 2 * time.Minute}
+	response, err := client.Do(request)
 	check(t, err)
 	defer response.Body.Close()
 	content, err := io.ReadAll(response.Body)

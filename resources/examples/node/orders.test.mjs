@@ -9,6 +9,7 @@ async function lab(operation, args = {}) {
     method: "POST",
     headers: { Authorization: `Bearer ${process.env.KAFKALAB_TOKEN}` },
     body: JSON.stringify(args),
+    signal: AbortSignal.timeout(120_000),
   });
   const result = await response.json();
   if (!response.ok) throw new Error(result.message);

@@ -11,7 +11,7 @@ from confluent_kafka import Producer
 def lab(operation, **arguments):
     """Call KafkaLab's control API and return the result."""
     headers = {"Authorization": f"Bearer {os.environ['KAFKALAB_TOKEN']}"}
-    with closing(HTTPConnection(os.environ["KAFKALAB_URL"].removeprefix("http://"))) as connection:
+    with closing(HTTPConnection(os.environ["KAFKALAB_URL"].removeprefix("http://"), timeout=120)) as connection:
         connection.request("POST", f"/v1/{operation}", json.dumps(arguments), headers)
         response = connection.getresponse()
         result = json.load(response)

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Map;
 
 /** A client for KafkaLab's control API. Copy this class into your project. */
@@ -15,6 +16,7 @@ final class KafkaLab {
     static JsonNode call(String operation, Map<String, ?> arguments) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(System.getenv("KAFKALAB_URL") + "/v1/" + operation))
                 .header("Authorization", "Bearer " + System.getenv("KAFKALAB_TOKEN"))
+                .timeout(Duration.ofMinutes(2))
                 .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(arguments)))
                 .build();
         var response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
