@@ -4,11 +4,16 @@ from __future__ import annotations
 
 import json
 import os
+import shlex
+import stat
 import sys
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import asdict
 from datetime import timedelta
 from http import HTTPStatus
+from itertools import pairwise
 from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import typer
@@ -24,6 +29,18 @@ if TYPE_CHECKING:
 EXIT_FAILED: Final = 1
 POLL_S: Final = 0.1
 _NO_LABS: Final = "No cluster is running. Open the app or run kafkalab serve."
+ENV_FAILED: Final = "kafkalab-ctl-env-failed"
+"""What a failed ``ctl env`` writes to a pipe. Shells ignore the exit status in ``export $(…)`` and ``eval "$(…)"``, and ``export`` without
+arguments prints the whole environment. This word is neither a variable name nor a command, so both forms fail instead.
+"""
+_ENV_SUMMARY: Final = "Print the environment variables for connecting to the cluster"
+_ENV_HELP: Final = f"""\
+Usage: kafkalab ctl env [--export | --json]
+
+{_ENV_SUMMARY}, as NAME=VALUE lines. To set them in a shell:
+
+  exports=$(kafkalab ctl env --export)
+  eval "$exports\""""
 
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
 
@@ -40,13 +57,46 @@ def ps(as_json: AsJson = False) -> None:
 
 
 class CtlCommand(TyperCommand):
-    """Treats ``ctl COMMAND --help`` as ``ctl help COMMAND``."""
+    """Treats ``ctl COMMAND --help`` as ``ctl help COMMAND``, and prints :data:`ENV_FAILED` however ``ctl env`` fails."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         rest = [word for word in args if word not in ctx.help_option_names]
         if rest and rest != args and "help" not in rest:
             args = ["help", *rest]
-        return super().parse_args(ctx, args)
+        self._is_env = _is_env_command(args)
+        with self._marking_failure():
+            return super().parse_args(ctx, args)
+
+    def invoke(self, ctx: Any) -> Any:
+        with self._marking_failure():
+            return super().invoke(ctx)
+
+    @contextmanager
+    def _marking_failure(self) -> Iterator[None]:
+        try:
+            yield
+        except BaseException:
+            # Leave files such as $GITHUB_ENV unchanged. A redirection does not hide the exit status, and the script may try again.
+            if self._is_env and _is_stdout_piped():
+                typer.echo(ENV_FAILED)
+            raise
+
+
+def _is_env_command(args: list[str]) -> bool:
+    """Whether a command line, which may be malformed, asks for the text output of ``env``."""
+    if "env" not in args or "--json" in args:
+        return False
+    # Only options and their values may come first. In "ledger env", the word is a topic.
+    before = pairwise(["", *args[: args.index("env")]])
+    return all(word.startswith("-") or (previous.startswith("-") and "=" not in previous) for previous, word in before)
+
+
+def _is_stdout_piped() -> bool:
+    try:
+        mode = os.fstat(sys.stdout.fileno()).st_mode
+    except (OSError, ValueError):
+        return False
+    return stat.S_ISFIFO(mode) or stat.S_ISSOCK(mode)
 
 
 def ctl(
@@ -65,37 +115,50 @@ def ctl(
         float, typer.Option(metavar="SECONDS", min=0, max=600, help="Time to wait for the cluster to start and become ready.")
     ] = 0,
     as_json: AsJson = False,
+    as_exports: Annotated[bool, typer.Option("--export", help="With env: print export commands for a POSIX shell.")] = False,
 ) -> None:
     """Run a command or query on a running KafkaLab cluster, such as: kill 2, ledger orders, findings."""
     from kafkalab.control.client import ControlError
-    from kafkalab.control.discovery import TOKEN_VARIABLE, URL_VARIABLE
 
     # Check for unknown options here. The parser is configured to ignore unknown options so that negative numbers can be passed as
     # arguments.
     if option := next((word for word in words or () if word.startswith("--")), None):
         fail("ctl", f"Unknown option {option}. Write a command's arguments as NAME=VALUE, without dashes.", EXIT_USAGE)
+    if lab == "env" and not words:
+        fail("ctl", "The name after --lab is missing.", EXIT_USAGE)
     if not words or words[0] == "help":
         typer.echo(_command_help(words[1]) if words and words[1:] else _command_list())
         return
+    if (words[0] == "env" or as_exports) and (words != ["env"] or (as_exports and as_json)):
+        fail("ctl", _ENV_HELP.partition("\n")[0], EXIT_USAGE)
     deadline = time.monotonic() + wait
     try:
         client = _select(lab, deadline)
         if wait:
             client.post("wait_until_ready", {"timeout": round(max(0, deadline - time.monotonic()), 1)})
         if words == ["env"]:
-            servers = client.post("info")["bootstrap_servers"]
-            variables = {"KAFKA_BOOTSTRAP_SERVERS": servers, URL_VARIABLE: client.url, TOKEN_VARIABLE: client.token}
-            typer.echo(json.dumps(variables) if as_json else "\n".join(map("=".join, variables.items())))
+            typer.echo(_environment(client, as_json=as_json, as_exports=as_exports))
         else:
             _run(client, words, as_json=as_json)
     except ControlError as e:
         fail("ctl", str(e), EXIT_USAGE if e.status == HTTPStatus.BAD_REQUEST else EXIT_FAILED)
 
 
+def _environment(client: ControlClient, *, as_json: bool, as_exports: bool) -> str:
+    from kafkalab.control.discovery import TOKEN_VARIABLE, URL_VARIABLE
+
+    servers = client.post("info")["bootstrap_servers"]
+    variables = {"KAFKA_BOOTSTRAP_SERVERS": servers, URL_VARIABLE: client.url, TOKEN_VARIABLE: client.token}
+    if as_json:
+        return json.dumps(variables)
+    return "\n".join(f"export {name}={shlex.quote(value)}" if as_exports else f"{name}={value}" for name, value in variables.items())
+
+
 def _run(client: ControlClient, words: list[str], *, as_json: bool) -> None:
     from kafkalab.control.client import NOTICE_HEADER
 
-    with client.open("text", json.dumps({"words": words}).encode(), accept="application/json" if as_json else "text/plain") as response:
+    body, accept = json.dumps({"words": words}).encode(), "application/json" if as_json else "text/plain"
+    with client.open("text", body, accept=accept, expected_s=_timeout_in(words)) as response:
         content = response.read()
     if notice := response.getheader(NOTICE_HEADER):
         typer.echo(f"kafkalab ctl: {notice}", err=True)
@@ -105,6 +168,15 @@ def _run(client: ControlClient, words: list[str], *, as_json: bool) -> None:
         fail("ctl", f"The result is a file. Redirect it: kafkalab ctl {words[0]} > FILE", EXIT_USAGE)
     else:
         typer.echo(content, nl=False)
+
+
+def _timeout_in(words: list[str]) -> float | None:
+    """Return the value of a command's ``timeout=SECONDS`` argument. The server reports invalid values."""
+    for name, _, value in (word.partition("=") for word in words):
+        if name == "timeout":
+            with suppress(ValueError):
+                return float(value)
+    return None
 
 
 def _select(name: str | None, deadline: float) -> ControlClient:
@@ -143,7 +215,7 @@ def _command_list() -> str:
     from kafkalab.control.operations import OPERATIONS
     from kafkalab.control.table import table
 
-    groups = {"commands": [], "waits": [], "queries": [("env", "Print the environment variables for connecting to the cluster")]}
+    groups = {"commands": [], "waits": [], "queries": [("env", _ENV_SUMMARY)]}
     for operation in OPERATIONS.values():
         if operation.has_simple_arguments:
             groups[operation.kind].append((operation.verb, shorten(operation.summary, 96, placeholder="…")))
@@ -155,7 +227,7 @@ def _command_help(verb: str) -> str:
     from kafkalab.control.arguments import InvalidRequest, operation_named, usage
 
     if verb == "env":
-        return "Usage: export $(kafkalab ctl env)"
+        return _ENV_HELP
     try:
         operation = operation_named(verb)
     except InvalidRequest as e:

@@ -71,7 +71,8 @@ def test_the_commands_of_the_tutorial_read_back_what_they_wrote() -> None:
 def test_options_that_are_named_exist(page: str, pytestconfig: pytest.Config) -> None:
     known = set[str]().union(*(options_of(command) for command in PAGE_OF[page]))
     known |= {f"--{name.replace('_', '-')}" for name in vars(pytestconfig.option) if name.startswith("kafkalab_")}
-    assert set(re.findall(r"(?<![\w-])(?<!pip install )--[a-z][a-z-]+", PAGES[page])) <= known
+    text = re.sub(r"(?m)^curl .*", "", PAGES[page])
+    assert set(re.findall(r"(?<![\w-])(?<!pip install )--[a-z][a-z-]+", text)) <= known
 
 
 def test_every_command_has_a_page() -> None:
