@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from kafkalab.control.operations import OPERATIONS, Operation
+from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.lab.arguments import SHOWN_MAX
 from kafkalab.lab.command import Command
 from kafkalab.lab.queries.serialization import convert_arguments
@@ -25,8 +26,8 @@ class TextCommand(msgspec.Struct, forbid_unknown_fields=True):
 
 
 def from_json(operation: Operation, body: bytes) -> dict[str, Any]:
-    """Parse a JSON object. An empty body means no arguments."""
-    return _validated(operation, _decoded(body.strip() or b"{}", dict), strict=True)
+    """Parse a JSON object in UTF-8 or UTF-16, with or without a byte order mark. An empty body means no arguments."""
+    return _validated(operation, _decoded(body, dict), strict=True)
 
 
 def from_strings(operation: Operation, pairs: Iterable[tuple[str, str]]) -> dict[str, Any]:
@@ -97,7 +98,7 @@ def _query_pairs(operation: Operation, words: Sequence[str]) -> list[tuple[str, 
 
 def _decoded(body: bytes, expected: type) -> Any:
     try:
-        return msgspec.json.decode(body, type=expected)
+        return msgspec.json.decode(as_utf8(body).strip() or b"{}", type=expected)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as e:
         raise InvalidRequest(f"The request body is not a valid JSON object: {e}.") from None
 

@@ -225,3 +225,21 @@ def test_the_app_learns_of_a_broker_that_was_added_over_http():
         (entry,) = (entry for entry in running_labs() if entry.cluster_id == host.cluster_id)
         assert entry.name == "app" and ControlClient.of(entry).post("commands/add_broker") == 2
         wait_for(lambda: host.broker_ids == (1, 2), "the new broker")
+
+
+@pytest.mark.parametrize(
+    ("mark", "encoding"), [("\ufeff", "utf-8"), ("\ufeff", "utf-16-le"), ("\ufeff", "utf-16-be"), ("", "utf-16-le"), ("", "utf-16-be")]
+)
+def test_a_body_can_have_a_byte_order_mark_or_be_utf_16(lab, mark, encoding):
+    def post(path, text):
+        return call(lab, path, f"{mark}{text}\r\n".encode(encoding))
+
+    rule = post("/v1/commands/add_rule", '{"client": "가게", "close": true}').body
+    assert rule["rule"]["client"] == "가게"
+    assert post("/v1/text", f'{{"words": ["remove-rule", "{rule["id"]}"]}}') == (200, None)
+    assert post("/v1/info", "").status == 200
+
+
+def test_a_body_in_a_legacy_encoding_is_rejected_with_the_cause(lab, snapshot):
+    status, body = call(lab, "/v1/commands/add_rule", '{"client": "café", "close": true}'.encode("cp1252"))
+    assert status == 400 and body == snapshot
