@@ -7,6 +7,7 @@ response, and ``ledger TOPIC`` appends the counts.
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Iterable
 
 from kafkalab.compat.replies import RELEASED_TEMPLATES
@@ -27,7 +28,8 @@ def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], No
         try:
             result = _carry_out(cluster, line.strip())
         except (ValueError, HostError) as e:
-            answer(f"ERROR {text}: {_legacy_wording(str(e))}")
+            # A person reads a terminal, and gets the same message as in the app. Anything else may be parsed by a script.
+            answer(f"ERROR {text}: {e if sys.stdout.isatty() else _legacy_wording(str(e))}")
         else:
             answer(f"OK {text}: {result}" if result else f"OK {text}")
 

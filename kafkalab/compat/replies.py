@@ -1,7 +1,8 @@
 """Preserves the original wording of error replies to text commands, because scripts may depend on it.
 
 Each key is a current message template, and its value is the template from release 3f05bf45. Only ``kafkalab serve --commands`` uses the
-original wording. When you reword a message that a text command can return, add an entry or update its key.
+original wording, and only if its output is not a terminal. When you reword a message that a text command can return, add an entry or update
+its key.
 """
 
 from __future__ import annotations

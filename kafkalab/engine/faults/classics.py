@@ -25,7 +25,7 @@ class Classic(NamedTuple):
 
 _CLASSICS: Final = (
     Classic(
-        "lost-answer",
+        "lost-response",
         translatable("Lost response"),
         translatable("A batch is written, but the response is lost. Without idempotence, the retry creates duplicates."),
         Rule(api="Produce", drop="response"),
@@ -65,8 +65,8 @@ _CLASSICS: Final = (
     ),
 )
 CLASSICS: Final[Mapping[str, Classic]] = MappingProxyType({classic.name: classic for classic in _CLASSICS})
-ALIASES: Final = {"lost-response": "lost-answer"}
-"""Alternative names for preset faults. Output always uses a preset's original name, because scripts depend on that name."""
+ALIASES: Final = {"lost-answer": "lost-response"}
+"""Maps the former names of preset faults to their current names."""
 
 
 def classic_named(name: str) -> Classic:

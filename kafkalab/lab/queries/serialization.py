@@ -3,6 +3,9 @@
 msgspec derives schemas and validates data using the types returned by :func:`arguments_type` and :func:`result_type`. These types override
 msgspec's default representation in three cases. Named tuples become objects instead of arrays. A partition used as a dict key becomes a
 string such as ``"orders-0"``. The classes in ``_CONVERSIONS`` have a custom representation.
+
+An object has a key for each field and for each public property, so every attribute has the same name in JSON as in Python. Fields cannot be
+renamed, because recordings store their names, so a property often provides the documented name. Properties are ignored in arguments.
 """
 
 from __future__ import annotations
@@ -163,7 +166,11 @@ def _json_type(hint: Any) -> Any:
 @cache
 def _object_type(cls: type) -> type:
     hints = get_type_hints(cls)
-    fields = [(name, _json_type(hints[name])) for name in _field_names(cls)]
+    fields: list[Any] = [(name, _json_type(hints[name])) for name in _field_names(cls)]
+    for name, getter in _properties(cls).items():
+        about = msgspec.Meta(description=inspect.getdoc(getter), extra_json_schema={"readOnly": True})
+        hint: Any = Annotated[_json_type(get_type_hints(getter)["return"]), about]
+        fields.append((name, hint, msgspec.UNSET))
     namespace = {"python_type": cls, "__doc__": cls.__doc__}
     return msgspec.defstruct(cls.__name__, fields, bases=(_JsonObject,), module=cls.__module__, namespace=namespace)
 
@@ -173,7 +180,8 @@ def _json_value(value: object) -> object:
         if isinstance(value, cls):
             return _json_value(conversion.convert(value))
     if fields := _field_values(value):
-        return _json_value(fields)
+        owner: type = type(value)
+        return _json_value(fields | {name: getter(value) for name, getter in _properties(owner).items()})
     if isinstance(value, Mapping):
         return {str(key) if isinstance(key, TopicPartition) else key: _json_value(item) for key, item in value.items()}
     if isinstance(value, set | frozenset):
@@ -189,7 +197,8 @@ def _json_value(value: object) -> object:
 
 def _python_value(value: Any) -> Any:
     if isinstance(value, _JsonObject):
-        return value.python_type(**_python_value(msgspec.structs.asdict(value)))
+        derived = _properties(value.python_type)
+        return value.python_type(**{name: _python_value(getattr(value, name)) for name in value.__struct_fields__ if name not in derived})
     if isinstance(value, dict):
         return {key: _python_value(item) for key, item in value.items()}
     if isinstance(value, list | tuple):
@@ -202,6 +211,13 @@ def _field_names(cls: Any) -> tuple[str, ...]:
     if dataclasses.is_dataclass(cls):
         return tuple(field.name for field in dataclasses.fields(cls))
     return getattr(cls, "_fields", ())
+
+
+@cache
+def _properties(cls: type) -> dict[str, Callable[[Any], object]]:
+    """The getters of a class's public properties."""
+    members = inspect.getmembers(cls, lambda member: isinstance(member, property))
+    return {name: member.fget for name, member in members if not name.startswith("_")}
 
 
 def _field_values(value: object) -> dict[str, Any]:

@@ -45,6 +45,7 @@ def test_old_and_new_documented_names_are_equivalent():
     assert (kafkalab.RequestRefused, kafkalab.RuleRefused) == (kafkalab.RequestRejected, kafkalab.RuleRejected)
     assert Lab.read_cells is Lab.read_records
     assert classic_named("lost-response") is classic_named("lost-answer")
+    assert classic_named("lost-answer").name == "lost-response"
     assert faults_named(["lost-response"]) == faults_named(["lost-answer"])
 
 

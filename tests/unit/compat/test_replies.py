@@ -5,6 +5,7 @@ to usage lines are allowed.
 from __future__ import annotations
 
 import ast
+import sys
 from pathlib import Path
 from string import Formatter
 
@@ -29,6 +30,13 @@ def test_text_commands_get_the_released_replies() -> None:
         obey(lab, [*commands, "shout 1"], replies.append)
     assert replies[:-1] == expected
     assert replies[-1].startswith("ERROR shout 1: There is no order 'shout'; there are kill, stop, ")
+
+
+def test_a_terminal_gets_the_current_wording(monkeypatch, snapshot) -> None:
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    replies: list[str] = []
+    obey(kafkalab.Lab(), ["shout 1"], replies.append)
+    assert replies[0].partition(" kill, ")[0] == snapshot
 
 
 def test_every_mapped_template_is_still_in_the_source() -> None:

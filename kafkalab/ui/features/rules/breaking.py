@@ -68,7 +68,7 @@ def of_client(cluster: ClusterModel, entry: ClientEntry) -> Victim:
     if written is not None:
         classics["moved-leader"] = {**on_topic, "api": "Produce"}
         if written.acks:
-            classics["lost-answer"] = on_topic
+            classics["lost-response"] = on_topic
         for name, transaction in cluster.transactions.items():
             if transaction.producer_id == written.producer_id:
                 classics["fenced-producer"] = classics["moved-coordinator"] = {**own, "transactional_id": name}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 import io
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -14,11 +15,12 @@ import pytest
 from confluent_kafka import Consumer, Producer
 
 from kafkalab import Lab
+from kafkalab.control.openapi import openapi_document
 from kafkalab.engine.telemetry.ring import Cursor
 from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lab.interface import QUERIES, ClusterProxy
 from kafkalab.lab.processes.frames import encode_frame, read_frame
-from kafkalab.lab.queries.serialization import arguments_type, convert_arguments, encode, result_type
+from kafkalab.lab.queries.serialization import arguments_type, convert_arguments, decode_result, encode, result_type
 from kafkalab.lab.remote.host_process import HOST_CALLS
 from tests.support.fakes.java import java_machine
 from tests.support.waiting import wait_for
@@ -143,6 +145,33 @@ def test_the_json_is_usable_from_other_languages(lab: Lab, examples: dict[str, o
     assert call_through_json(lab, "describe", examples)["groups"]["billing"]["committed"] == {"orders-0": 1}
     ring_id = call_through_json(lab, "read_requests", examples)["cursor"]["ring_id"]
     assert float(ring_id) == ring_id
+
+
+def test_results_and_their_schemas_have_the_current_name_beside_every_former_name(lab: Lab, examples: dict[str, object]) -> None:
+    page = (Path(__file__).parents[4] / "resources" / "manual" / "python.md").read_text(encoding="utf-8")
+    renamed = dict(re.findall(r"^\| `(?:\w+\.)*(\w+)` \| `(?:\w+\.)*(\w+)` \|$", page.partition("## Former names")[2], re.MULTILINE))
+    results = {
+        "Finding": call_through_json(lab, "findings", examples)[0],
+        "RecordCell": call_through_json(lab, "read_records", examples)["cells"][0],
+    }
+    checked = set()
+    for name, schema in openapi_document()["components"]["schemas"].items():
+        for former in renamed.keys() & schema.get("properties", ()):
+            assert renamed[former] in schema["properties"]
+            assert results[name][renamed[former]] == results[name][former]
+            checked.add(former)
+    assert checked >= {"deed", "is_over", "standing"}
+    assert not renamed.keys() & QUERIES.keys()
+
+
+def test_properties_are_in_results_and_optional_in_arguments(lab: Lab) -> None:
+    finding = lab.findings()[0]
+    current = json.loads(encode(finding))
+    assert current["is_warning"] is finding.is_warning
+    released = {name: value for name, value in current.items() if name in finding.__dataclass_fields__}
+    for form in (current, released):
+        assert convert_arguments(QUERIES["requests_of"], {"finding": form}) == {"finding": finding}
+        assert decode_result(QUERIES["findings"], json.dumps([form]).encode()) == [finding]
 
 
 @pytest.mark.parametrize(("data", "message"), [(b"{}", "missing"), (b'{"topik": "a"}', "topik"), (b'{"topic": 1}', "Expected `str`")])
