@@ -10,11 +10,15 @@ from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 
 def _truncated(event: ev.LogTruncated, say: Voice) -> Words:
-    headline = say.tr("{name} on {node}: log truncated to offset {to_offset}").format(
-        name=f"{event.topic}-{event.partition}", node=say.node(event.node_id), to_offset=say.number(event.to_offset)
-    )
-    removed = say.trn("{n} record removed", "{n} records removed", event.from_offset - event.to_offset)
-    return Words(headline, say.message(event.cause), removed)
+    values = {"name": f"{event.topic}-{event.partition}", "node": say.node(event.node_id), "to_offset": say.number(event.to_offset)}
+    if event.to_offset > event.from_offset:
+        return Words(
+            say.tr("{name} on {node}: log discarded and restarted at offset {to_offset}").format(**values), say.message(event.cause)
+        )
+    headline = say.tr("{name} on {node}: log truncated to offset {to_offset}").format(**values)
+    # Records below the log start offset had already been deleted.
+    count = event.from_offset - max(event.to_offset, event.old_start_offset)
+    return Words(headline, say.message(event.cause), say.trn("{n} record removed", "{n} records removed", count))
 
 
 def _recovered(event: ev.LogRecovered, say: Voice) -> Words:

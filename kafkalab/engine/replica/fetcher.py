@@ -58,7 +58,7 @@ class FetcherHost(Protocol):
     def broker_epoch(self) -> int:
         """This broker's epoch, or -1 if the broker is not registered."""
 
-    def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
+    def truncated(self, partition: HostedPartition, old_offsets: range, cause: str) -> None:
         """Called after a follower's log was truncated, because it had diverged from the leader's log or its fetch offset was out of
         range.
         """
@@ -401,7 +401,7 @@ class ReplicaFetcher:
             return False
         partition = copy.partition
         replica_log = partition.log
-        log_end = replica_log.log_end_offset
+        log_start, log_end = replica_log.log_start_offset, replica_log.log_end_offset
         epoch, end_offset = replica_log.end_offset_for_epoch(leader_epoch)
         if epoch < 0 or end_offset < 0 or epoch == leader_epoch:
             target = leader_end_offset if end_offset < 0 else min(end_offset, leader_end_offset)
@@ -424,7 +424,7 @@ class ReplicaFetcher:
         partition.truncate_to(target)
         self._host.truncated(
             partition,
-            log_end,
+            range(log_start, log_end),
             translatable("leader epoch {epoch} ends at offset {offset} on the leader (broker {node_id})").format(
                 node_id=self.leader_id, epoch=leader_epoch, offset=leader_end_offset
             ),
@@ -478,7 +478,7 @@ class ReplicaFetcher:
                 self._delay(key, copy)
                 return
             partition = copy.partition
-            log_end = partition.log.log_end_offset
+            log_start, log_end = partition.log.log_start_offset, partition.log.log_end_offset
             if leader_end < log_end:
                 try:
                     partition.truncate_to(leader_end)
@@ -487,7 +487,7 @@ class ReplicaFetcher:
                     return
                 self._host.truncated(
                     partition,
-                    log_end,
+                    range(log_start, log_end),
                     translatable("the log on the leader (broker {node_id}) ends at {offset}").format(
                         node_id=self.leader_id, offset=leader_end
                     ),
@@ -501,7 +501,7 @@ class ReplicaFetcher:
                 self._delay(key, copy)
                 return
             partition = copy.partition
-            log_end = partition.log.log_end_offset
+            log_start, log_end = partition.log.log_start_offset, partition.log.log_end_offset
             if leader_start <= log_end:
                 # Retry later. Either the leader's log changed between the requests, or the leader's responses are inconsistent.
                 self._delay(key, copy)
@@ -513,7 +513,7 @@ class ReplicaFetcher:
                 return
             self._host.truncated(
                 partition,
-                log_end,
+                range(log_start, log_end),
                 translatable("the log on the leader (broker {node_id}) starts at {offset}").format(
                     node_id=self.leader_id, offset=leader_start
                 ),

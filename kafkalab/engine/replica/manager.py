@@ -262,21 +262,22 @@ class ReplicaManager:
         """Record a follower's first fetch of a partition in the current leader epoch."""
         self._awaited.arrived(broker_id, partition)
 
-    def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
+    def truncated(self, partition: HostedPartition, old_offsets: range, cause: str) -> None:
         """Called after a follower truncates its log. A follower does this when its log has diverged from the leader's log, or when its
         fetch offset is out of range.
         """
         topic, index = partition.topic_partition
-        self._levels.outlines.truncated(partition.log, from_offset, self._clock.wall_ms())
+        self._levels.outlines.truncated(partition.log, old_offsets.stop, self._clock.wall_ms())
         self._sink.emit(
             LogTruncated(
                 at_ms=self._clock.wall_ms(),
                 node_id=self.node_id,
                 topic=topic,
                 partition=index,
-                from_offset=from_offset,
+                from_offset=old_offsets.stop,
                 to_offset=partition.log.log_end_offset,
                 cause=cause,
+                old_start_offset=old_offsets.start,
             )
         )
 

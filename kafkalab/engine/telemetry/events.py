@@ -223,11 +223,14 @@ class FeatureLevelsSet(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogTruncated(Event):
+    """A follower's log end offset changed. It moves forward if the follower discarded its log to restart at the leader's log start."""
+
     topic: str
     partition: int
     from_offset: int
     to_offset: int
     cause: str
+    old_start_offset: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -76,7 +76,9 @@ class LogNarrator:
         headline = tr("{node} compacted {names}").format(
             node=self._name_of(event.node_id), names=join_names(list(dict.fromkeys(joined.names)))
         )
-        self._timeline.rewrite(joined.row, headline, tr("{size} freed").format(size=format_bytes(joined.total)))
+        # Compaction can make a log larger, because it rewrites batches.
+        freed = tr("{size} freed").format(size=format_bytes(joined.total)) if joined.total >= 0 else ""
+        self._timeline.rewrite(joined.row, headline, freed)
 
     def _log_uncleanable(self, event: ev.LogUncleanable) -> None:
         self._timeline.tell(event, "▲", Tone.WARN, Link.of_partition(event.topic, event.partition))

@@ -150,6 +150,14 @@ def test_a_replica_that_joins_the_isr_after_a_truncation_is_shown_below_it() -> 
     ]
 
 
+@pytest.mark.parametrize("bytes_after", [400, 1_010])
+def test_compactions_report_freed_space_only_if_there_is_some(bytes_after: int, snapshot) -> None:
+    model = ClusterModel()
+    stats = {"bytes_before": 1_000, "bytes_after": bytes_after, "records_dropped": 0, "first_dirty_offset": 0, "duration_ms": 1.0}
+    model.apply([ev.LogCompacted(at_ms=1.0, node_id=1, topic="orders", partition=index, **stats) for index in (0, 1)], {}, 0, 2.0)
+    assert [(row.headline, row.detail) for row in model.timeline] == snapshot
+
+
 def test_many_partitions_of_one_topic_are_counted_and_topics_of_the_host_left_out() -> None:
     model = ClusterModel()
 

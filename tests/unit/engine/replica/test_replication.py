@@ -9,6 +9,7 @@ import pytest
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.replica.deletion import delete_records
 from kafkalab.engine.telemetry.events import FirstWriteAcknowledged, LogTruncated
 from kafkalab.engine.telemetry.levels import ReplicaKey
 from tests.unit.engine.replica.world import World
@@ -194,6 +195,25 @@ def test_failover_keeps_acknowledged_records_and_truncates_the_others(world: Wor
     assert (cut.from_offset, cut.to_offset) == (3, 1)
     assert "leader epoch 0 ends at offset 1 on the leader (broker 2)" in cut.cause
     assert sorted(world.image.partition("orders", 0).isr) == [1, 2, 3]  # type: ignore[union-attr]
+
+
+@pytest.mark.expects_warnings  # The truncation is below the high watermark.
+def test_a_truncation_below_the_log_start_reports_the_offsets_that_existed(world: World) -> None:
+    world.create("orders", (1, 2))
+    world.settle()
+    world.kill(2)
+    world.fence(2)
+    world.settle()
+    world.produce(1, "orders", b"a", b"b", b"c")
+    world.settle()
+    delete_records(world.brokers[1].partition(("orders", 0)), 2)
+    world.sever(1, 2)
+    world.boot(2)
+    world.elect("orders", 0, 2, isr=(2,))
+    world.mend()
+    world.settle(3_000)
+    (cut,) = world.brokers[1].sink.of(LogTruncated)
+    assert (cut.old_start_offset, cut.from_offset, cut.to_offset) == (2, 3, 0)
 
 
 def test_a_follower_with_an_old_high_watermark_loses_nothing_when_the_leader_dies(world: World) -> None:

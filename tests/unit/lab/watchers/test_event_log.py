@@ -79,6 +79,15 @@ def test_a_compaction_counts_its_records(count: int, words: str, caplog: pytest.
     assert re.search(r"node \d+ compacted ", caplog.messages[0])
 
 
+@pytest.mark.parametrize(
+    ("start", "end", "new_end"), [(0, 9, 5), (90, 100, 10), (0, 0, 40)], ids=["diverged", "below the log start", "behind the leader"]
+)
+def test_a_truncation_counts_only_records_that_existed(start: int, end: int, new_end: int, caplog, snapshot) -> None:
+    caplog.set_level(logging.DEBUG, "kafkalab")
+    log_event(sample(ev.LogTruncated, old_start_offset=start, from_offset=end, to_offset=new_end))
+    assert caplog.messages[0] == snapshot
+
+
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__name__)
 @pytest.mark.parametrize("text", ["word", FORGED, "x" * 32_767], ids=["plain", "forged", "long"])
