@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 _RATE_MAX: Final = 1_000_000_000
 _READING: Final = "File parsing"
 _FORMATS: Final = "Formats and schemas"
-_FORMAT_HELP: Final = "text, json, int16, int32, int64, hex, messagepack, a schema file, or registry[:SUBJECT]."
+_FORMAT_HELP: Final = "auto, text, json, int16, int32, int64, hex, messagepack, a schema file, or registry[:SUBJECT]."
 
 Topic = Annotated[str, typer.Option("--topic", "-t", help="Name of an existing topic.")]
 Bootstrap = Annotated[
@@ -61,7 +61,10 @@ def import_file(
     rate: Annotated[float, typer.Option(min=0, metavar="N", help="Records per second (0 = no limit).")] = 0,
     layout: Annotated[
         str,
-        typer.Option(help="File layout: records (with key and value), values (one per object or row) or lines.", rich_help_panel=_READING),
+        typer.Option(
+            help="File layout: auto (detect it), records (with key and value), values (one per object or row) or lines.",
+            rich_help_panel=_READING,
+        ),
     ] = "auto",
     delimiter: Annotated[
         str, typer.Option(metavar="CHAR", help="CSV delimiter: a single character, or tab.", rich_help_panel=_READING)
