@@ -1500,6 +1500,30 @@
       <translation>호환되도록 수정하거나 새 토픽에 쓰세요. 의도한 변경이고 모든 컨슈머가 처리할 수 있다면 서브젝트의 호환성 수준을 변경하세요.</translation>
     </message>
     <message>
+      <source>Invalid schema accepted</source>
+      <translation>잘못된 스키마 허용됨</translation>
+    </message>
+    <message>
+      <source>Confluent Schema Registry 8.3 rejects this schema by default, whereas releases up to 7.9 accept it. Fix the schema. To reject such schemas here too, set validateNewSchemas to true in the registry's config.</source>
+      <translation>Confluent Schema Registry 8.3은 기본적으로 이 스키마를 거부하지만 7.9 이하 릴리스는 허용합니다. 스키마를 수정하세요. 여기서도 이런 스키마를 거부하려면 레지스트리 설정에서 validateNewSchemas를 true로 설정하세요.</translation>
+    </message>
+    <message>
+      <source>{client} registered an invalid Avro schema for {subject}.</source>
+      <translation>{client}에서 {subject}에 잘못된 Avro 스키마를 등록했습니다.</translation>
+    </message>
+    <message>
+      <source>Schema registry option ignored</source>
+      <translation>스키마 레지스트리 옵션 무시됨</translation>
+    </message>
+    <message>
+      <source>Check the option's name and value. If Confluent Schema Registry supports it, test its effect there.</source>
+      <translation>옵션의 이름과 값을 확인하세요. Confluent Schema Registry가 지원하는 옵션이면 그곳에서 효과를 테스트하세요.</translation>
+    </message>
+    <message>
+      <source>{client} set {option}, which has no effect in KafkaLab's schema registry.</source>
+      <translation>{client}에서 설정한 {option} 옵션은 KafkaLab의 스키마 레지스트리에서 효과가 없습니다.</translation>
+    </message>
+    <message>
       <source>Unknown schema ID</source>
       <translation>알 수 없는 스키마 ID</translation>
     </message>
@@ -2657,6 +2681,14 @@
       <source>{client}: unknown schema ID {id}</source>
       <translation>{client}: 알 수 없는 스키마 ID {id}</translation>
     </message>
+    <message>
+      <source>{client}: invalid schema accepted for {subject}</source>
+      <translation>{client}: {subject}의 잘못된 스키마 허용됨</translation>
+    </message>
+    <message>
+      <source>{client}: the schema registry ignores {option}</source>
+      <translation>{client}: 스키마 레지스트리가 {option} 옵션을 무시함</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/analysis/wording/contact.py</name>
@@ -2889,6 +2921,10 @@
   </context>
   <context>
     <name>kafkalab/analysis/wording/logs.py</name>
+    <message>
+      <source>{name} on {node}: log discarded and restarted at offset {to_offset}</source>
+      <translation>{node}의 {name}: 로그를 버리고 오프셋 {to_offset}부터 다시 시작</translation>
+    </message>
     <message>
       <source>{name} on {node}: log truncated to offset {to_offset}</source>
       <translation>{node}의 {name}: 로그를 오프셋 {to_offset}까지 잘라냄</translation>

@@ -8,6 +8,18 @@
       <translation>{url}의 클러스터가 응답하지 않습니다({reason}). 아직 실행 중인지 확인하세요.</translation>
     </message>
     <message>
+      <source>The cluster at {url} did not finish the operation within {seconds:g} s. Check its log.</source>
+      <translation>{url}의 클러스터가 {seconds:g}초 안에 작업을 마치지 못했습니다. 클러스터의 로그를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{url} (process {pid})</source>
+      <translation>{url}(프로세스 {pid})</translation>
+    </message>
+    <message>
+      <source>The cluster at {name} does not respond. Check whether it is suspended or paused in a debugger. The operation may still run when it resumes.</source>
+      <translation>{name}의 클러스터가 응답하지 않습니다. 일시 중지되었거나 디버거에서 멈춰 있는지 확인하세요. 클러스터가 재개되면 작업이 실행될 수 있습니다.</translation>
+    </message>
+    <message>
       <source>The control API URL {url} or its token is malformed. Use the format http://HOST:PORT.</source>
       <translation>제어 API URL {url} 또는 토큰의 형식이 잘못되었습니다. http://HOST:PORT 형식을 사용하세요.</translation>
     </message>
@@ -32,6 +44,10 @@
     <message>
       <source>The cluster {name} has not responded yet. Check whether its process is suspended.</source>
       <translation>클러스터 {name}이(가) 아직 응답하지 않습니다. 프로세스가 일시 중지되었는지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster {name} has stopped sending updates. Check whether its process is suspended.</source>
+      <translation>클러스터 {name}에서 업데이트가 오지 않습니다. 프로세스가 일시 중지되었는지 확인하세요.</translation>
     </message>
     <message>
       <source>The cluster {name} has exited. You can still rewind to see what happened.</source>

@@ -56,6 +56,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/registry/schemas/avro_validation.py</name>
+    <message>
+      <source>{name} in {type} is not a valid Avro name. Use only ASCII letters, digits and underscores.</source>
+      <translation>{type}에 올바르지 않은 Avro 이름이 있습니다: {name}. ASCII 문자, 숫자, 밑줄만 사용하세요.</translation>
+    </message>
+    <message>
+      <source>The default {default} of the field {field} does not match its type {type}.</source>
+      <translation>{field} 필드의 기본값({default})이 타입({type})과 일치하지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/registry/schemas/base.py</name>
     <message>
       <source>The schema is nested too deeply.</source>
@@ -88,6 +99,10 @@
   <context>
     <name>kafkalab/registry/schemas/json_compatibility.py</name>
     <message>
+      <source>A value may match several branches of anyOf in {writer}, but only one branch of oneOf in {reader}.</source>
+      <translation>{writer}에서는 값이 anyOf의 여러 분기와 일치할 수 있지만, {reader}에서는 oneOf의 분기 하나와만 일치해야 합니다.</translation>
+    </message>
+    <message>
       <source>The union in {reader} does not include the type {written}, which is used in {writer}.</source>
       <translation>{reader}의 유니온에 {writer}의 {written} 타입을 읽을 수 있는 타입이 없습니다.</translation>
     </message>
@@ -98,6 +113,24 @@
     <message>
       <source>The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false).</source>
       <translation>이 속성은 {reader}에서 제한되지만 {writer}에서는 모든 값이 허용됩니다(additionalProperties가 false가 아님).</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/registry/schemas/json_graph.py</name>
+    <message>
+      <source>The $ref {name} is not in the schema or among its references. The registry never downloads schemas.</source>
+      <translation>$ref 대상({name})이 스키마나 참조 목록에 없습니다. 레지스트리는 스키마를 다운로드하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>a keyword in this schema or a referenced schema has an invalid value</source>
+      <translation>이 스키마나 참조된 스키마의 키워드에 잘못된 값이 있습니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/registry/schemas/json_values.py</name>
+    <message>
+      <source>'{keyword}' cannot be compared, and may be stricter in {reader} than in {writer}.</source>
+      <translation>'{keyword}' 조건은 비교할 수 없으며, {writer}보다 {reader}에서 더 엄격할 수 있습니다.</translation>
     </message>
     <message>
       <source>The property is optional in {writer}, but in {reader} it is required and has no default.</source>
@@ -118,17 +151,6 @@
     <message>
       <source>'{keyword}' is stricter in {reader} than in {writer}.</source>
       <translation>'{keyword}' 조건이 {writer}보다 {reader}에서 더 엄격합니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/registry/schemas/json_graph.py</name>
-    <message>
-      <source>The $ref {name} is not in the schema or among its references. The registry never downloads schemas.</source>
-      <translation>$ref 대상({name})이 스키마나 참조 목록에 없습니다. 레지스트리는 스키마를 다운로드하지 않습니다.</translation>
-    </message>
-    <message>
-      <source>a keyword in this schema or a referenced schema has an invalid value</source>
-      <translation>이 스키마나 참조된 스키마의 키워드에 잘못된 값이 있습니다</translation>
     </message>
   </context>
   <context>
