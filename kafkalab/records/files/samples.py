@@ -12,6 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
+from kafkalab.engine.common.texts import joined
 from kafkalab.records.exact_json import JsonError, read_json
 from kafkalab.records.files.entries import EntryReader
 from kafkalab.records.files.fields import describes_record, field_name
@@ -108,6 +109,6 @@ def _imported(path: Path, layout: RowLayout) -> Samples:
     try:
         file.check(limits=Limits(batch_bytes_max=None))
     except FileRefusal as error:
-        raise FormatError(f"{error} {_CONVERT}") from None
+        raise FormatError(joined((error, _CONVERT), " ")) from None
     survey = file.survey
     return Samples(list(file.records()), [" ".join(survey.description()), *(text for _, text in survey.doubts), *survey.notes])

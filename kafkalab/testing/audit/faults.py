@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Final
 
-from kafkalab.engine.faults.classics import classic_rule
+from kafkalab.engine.faults.classics import ALIASES, classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule
@@ -137,7 +137,7 @@ FAULTS: Final = (
         repeats=True,
     ),
 )
-FORMER_NAMES: Final = {"lost-response": "lost-answer"}
+FORMER_NAMES: Final = {name: former for former, name in ALIASES.items()}
 """The names that earlier releases used. ``--fault`` accepts them, and reports keep them beside the current names."""
 ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *APPLICATION_FAULTS)
 DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *(fault for fault in APPLICATION_FAULTS if not fault.adds_bad_record))
@@ -151,8 +151,7 @@ def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_F
     """
     known = [*(fault.name for fault in ALL_FAULTS), "all"]
     names = [name.strip() for text in texts for name in text.split(",")]
-    current_names = {former: name for name, former in FORMER_NAMES.items()}
-    names = [current_names.get(name, name) for name in names]
+    names = [ALIASES.get(name, name) for name in names]
     for name in names:
         if name not in known:
             raise ValueError(f"Unknown fault {name!r}. Did you mean {nearest(name, known)}? Valid faults: {', '.join(known)}.")
