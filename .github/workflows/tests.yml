@@ -37,8 +37,9 @@ jobs:
       - if: runner.os == 'Linux'
         run: python packaging/linux/qt_system_packages.py
       - run: >-
-          python -m pytest -q -m "not oracle and not thorough" -n 4 --dist worksteal
+          python -m pytest -q -m "not oracle and not thorough and not real_timeouts" -n 4 --dist worksteal
           --ignore=tests/conformance/oracle --ignore=tests/conformance/interop
+      - run: python -m pytest -q -m "not oracle and not thorough and real_timeouts" -n 4 --dist worksteal
 
   image:
     runs-on: ubuntu-latest
