@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.common.config.definition import ConfigError
+from kafkalab.engine.tls.anchors import without_expiry
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
 from kafkalab.engine.tls.stores import STRONG_KEYS, read_key, read_trusted, trust_warnings
 from kafkalab.engine.tls.system_trust import system_context
@@ -103,7 +104,9 @@ def _configure(context: ssl.SSLContext, settings: Mapping[str, str], entry: KeyE
 
 def _load_trusted(context: ssl.SSLContext, settings: Mapping[str, str]) -> None:
     if trusted := read_trusted(settings):
-        context.load_verify_locations(cadata=to_pem(trusted))
+        # A listener accepts the same client certificates as a Kafka broker, even if their CA has expired.
+        is_server = context.protocol is ssl.PROTOCOL_TLS_SERVER
+        context.load_verify_locations(cadata=to_pem(map(without_expiry, trusted) if is_server else trusted))
     elif warnings := trust_warnings(settings):
         if context.verify_mode == ssl.CERT_REQUIRED:
             raise ConfigError("ssl.truststore.location", None, " ".join(warnings))

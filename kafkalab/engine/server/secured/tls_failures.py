@@ -32,7 +32,7 @@ _BY_VERIFY_CODE: Final = {  # OpenSSL's X509_V_ERR_… codes
     **dict.fromkeys((2, 7, 18, 19, 20, 21), _UNTRUSTED),
     **dict.fromkeys((62, 64), _OTHER_HOST),
     9: (Reason.CERTIFICATE_NOT_YET_VALID, "is not valid yet. Check the clocks on this machine and the issuing machine."),
-    10: (Reason.CERTIFICATE_EXPIRED, "or its CA certificate has expired (unlike Java, KafkaLab checks both). Issue a new certificate."),
+    10: (Reason.CERTIFICATE_EXPIRED, "or one of its CA certificates has expired. Issue a new certificate."),
     **dict.fromkeys((66, 67, 68), _WEAK),
     26: (
         Reason.CERTIFICATE_REFUSED,

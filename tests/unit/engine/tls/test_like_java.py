@@ -178,6 +178,15 @@ def test_a_store_that_java_also_rejects_is_reported_once(keys: Keys, caplog: pyt
     assert (str(caught.value) + caplog.text).count("signed with MD5, which Java also rejects") == 1
 
 
+def test_a_listener_accepts_a_current_certificate_from_an_expired_ca(keys: Keys) -> None:
+    expired = issue("expired", days=-1)
+    trust = {key: value for key, value in trusting(expired).items() if key.startswith("ssl.")}
+    with one_node({**LISTENER, **keys.broker.settings(), **trust, "ssl.client.auth": "required"}) as lab:
+        connect(lab, trusting(keys.root) | issue("localhost", expired).settings())
+        with pytest.raises(TlsFailed):
+            connect(lab, trusting(keys.root) | issue("localhost", expired, days=-1).settings())
+
+
 def test_an_expired_ca_is_named_as_a_difference() -> None:
     expired = issue("expired", days=-1)
     with one_node({**LISTENER, **issue("localhost", expired).settings()}) as lab, pytest.raises(TlsFailed, match="Unlike Java"):
