@@ -30,6 +30,8 @@ _IN_ENVIRONMENT: Final[Mapping[str, Callable[[str], Any]]] = {
 _CONFIG_OPTIONS: Final = (
     "compose",
     "compose_service",
+    "compose_root",
+    "kafka_defaults",
     "config",
     "config_file",
     "env_file",
@@ -94,6 +96,13 @@ def _cluster_option_signature(
             metavar="NAME", help="With --compose: broker or registry service to start with its cluster (default: the first broker)."
         ),
     ] = None,
+    compose_root: Annotated[
+        Path | None,
+        typer.Option(metavar="DIR", help="With --compose: directory in which mounted files may be read (default: the file's directory)."),
+    ] = None,
+    kafka_defaults: Annotated[
+        bool, typer.Option("--kafka-defaults", help="With --compose: use the containers' default configs instead of KafkaLab's.")
+    ] = False,
     env_file: Annotated[
         list[Path] | None,
         typer.Option("--env-file", metavar="FILE", help="File with KAFKA_* variables. With --compose, it replaces .env. Can be repeated."),
@@ -185,11 +194,17 @@ def takes_cluster_options(command: Callable[..., None]) -> Callable[..., None]:
     return run
 
 
-def read_options(command: str, given: Given, environment: Mapping[str, str] = MappingProxyType({})) -> ClusterOptions:
+def read_options(
+    command: str,
+    given: Given,
+    environment: Mapping[str, str] = MappingProxyType({}),
+    default_config: Mapping[str, str] = MappingProxyType({}),
+) -> ClusterOptions:
     """Build the cluster options. If an option is invalid, print the error and exit.
 
     :param environment: fallback values for omitted options: ``KAFKALAB_DATA_DIR``, ``_PORT``, ``_HOST``,
         ``_ADVERTISED_HOST``, ``_BROKERS``, ``_CONTROLLERS``, ``_ZOOKEEPER`` and ``_ZOOKEEPER_PORT``.
+    :param default_config: the command's own defaults for broker configs.
     """
     from kafkalab.cli.given_settings import with_settings
     from kafkalab.engine.common.config import ConfigError
@@ -211,11 +226,12 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
         if given["compose"]:
             from kafkalab.cli.compose import with_compose
 
-            options = with_compose(options, given)
-        elif given["compose_service"] is not None:
-            raise ValueError("--compose-service needs --compose.")
+            options = with_compose(options, given, default_config)
+        elif dependent := [name for name in ("compose_service", "compose_root", "kafka_defaults") if given[name]]:
+            raise ValueError(f"--{dependent[0].replace('_', '-')} needs --compose.")
         else:
             options = with_settings(options, given["config"] or (), given["config_file"], given["env_file"] or (), given["topic"] or ())
+        options = replace(options, config={**default_config, **options.config})
         if options.port is None:
             options = replace(options, port=default_port(options.config))
         if options.zookeeper and "zookeeper_port" not in said and options.port != 0 and not options.nodes:

@@ -21,7 +21,7 @@ from kafkalab.lab.plan.settings import read_settings
 _DEFINED_BY_FILE: Final = ("brokers", "controllers", "combined", "zookeeper", "secure")
 
 
-def with_compose(options: ClusterOptions, given: Mapping[str, Any]) -> ClusterOptions:
+def with_compose(options: ClusterOptions, given: Mapping[str, Any], default_config: Mapping[str, str]) -> ClusterOptions:
     """Merge the cluster settings from the Compose files into the options, and print a report of those settings to stderr.
 
     :raises ValueError: if a file is invalid, or an option conflicts with ``--compose``.
@@ -33,7 +33,15 @@ def with_compose(options: ClusterOptions, given: Mapping[str, Any]) -> ClusterOp
     config = read_settings(given["config"] or (), given["config_file"])
     options = replace(options, config=config, topics=tuple(parse_topics(given["topic"] or ())))
     try:
-        options, report = read_compose(given["compose"], options, service=given["compose_service"], env_files=given["env_file"] or ())
+        options, report = read_compose(
+            given["compose"],
+            options,
+            service=given["compose_service"],
+            env_files=given["env_file"] or (),
+            root=given["compose_root"],
+            kafka_defaults=given["kafka_defaults"],
+            extra_defaults=default_config,
+        )
     except ConfigError as e:
         raise ValueError(_printable(str(e))) from None
     width = max(60, shutil.get_terminal_size((120, 24)).columns)

@@ -85,7 +85,9 @@ def prepare(name: str, given: Given, command: list[str], env: list[str] | None, 
 
     log_to_stderr(f"kafkalab {name}: %(message)s")
     defaults = {} if given["compose"] else {**defaults, "zookeeper_port": 0}
-    options = read_options(name, {**given, **{option: value for option, value in defaults.items() if given[option] is None}})
+    options = read_options(
+        name, {**given, **{option: value for option, value in defaults.items() if given[option] is None}}, default_config=TEST_SETTINGS
+    )
     if given["port"] is None and LISTENERS not in options.config:
         options = replace(options, port=0)
     try:
@@ -95,7 +97,7 @@ def prepare(name: str, given: Given, command: list[str], env: list[str] | None, 
     if shutil.which(command[0]) is None and not os.path.exists(command[0]):
         hint = " The command does not run in a shell. Pass each argument separately, or use sh -c or cmd /c." if " " in command[0] else ""
         fail(name, f"Command {command[0]!r} was not found.{hint}", EXIT_NOT_FOUND)
-    return replace(options, config={**TEST_SETTINGS, **options.config}), templates
+    return options, templates
 
 
 def cannot_run(command: Sequence[str], error: OSError) -> str:

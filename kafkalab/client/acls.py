@@ -2,16 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import check
-from kafkalab.engine.common.acls import Acl, AclFilter
+from kafkalab.engine.common.acls import Acl, AclFilter, AclOperation, ResourceType
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import CreateAclsRequest, DeleteAclsRequest
+
+RESOURCE_OPTIONS: Final = {
+    "topic": ResourceType.TOPIC,
+    "group": ResourceType.GROUP,
+    "transactional-id": ResourceType.TRANSACTIONAL_ID,
+    "delegation-token": ResourceType.DELEGATION_TOKEN,
+    "user-principal": ResourceType.USER,
+}
+"""The options of ``kafka-acls.sh`` that name a resource."""
+ROLE_OPERATIONS: Final[Mapping[str, Mapping[ResourceType, Sequence[AclOperation]]]] = {
+    "producer": {
+        ResourceType.TOPIC: (AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE),
+        ResourceType.TRANSACTIONAL_ID: (AclOperation.WRITE, AclOperation.DESCRIBE),
+    },
+    "idempotent": {ResourceType.CLUSTER: (AclOperation.IDEMPOTENT_WRITE,)},
+    "consumer": {ResourceType.TOPIC: (AclOperation.READ, AclOperation.DESCRIBE), ResourceType.GROUP: (AclOperation.READ,)},
+}
+"""The operations that each convenience option of ``kafka-acls.sh`` stands for."""
 
 
 def describe_acls(client: KafkaClient, wanted: AclFilter | None = None, *, node_id: int | None = None) -> list[Acl]:

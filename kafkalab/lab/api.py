@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import logging
 import os
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, Self
+from typing import TYPE_CHECKING, Any, Final, Self
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.compat.modules import logger_name
+from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.commands.cluster import setting_text
@@ -15,6 +17,8 @@ from kafkalab.lab.control_options import ControlOptions
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
+
+_log = logging.getLogger(logger_name(__name__))
 
 # Undocumented :class:`Lab` attributes that are kept for compatibility with version 0.1.0. They are grouped by the object that now provides
 # them.
@@ -61,6 +65,11 @@ class Lab(LocalCluster):
         applies.
     :param schema_registry_port: the schema registry's port. Setting it implies ``schema_registry``. The default is 8081 if the brokers have
         fixed ports, and a free port otherwise.
+    :param compose: a Docker Compose file, its directory or a list of files. It defines the nodes and their ports, so ``brokers``,
+        ``controllers``, ``combined`` and ``zookeeper`` are not used. Pass ``port=0`` for free ports.
+    :param compose_service: a service of the cluster to start, if the file defines several clusters.
+    :param compose_root: the directory in which mounted files may be read. The default is the Compose file's directory.
+    :param kafka_defaults: use the containers' defaults instead of KafkaLab's for the configs that the Compose file does not set.
     """
 
     def __init__(
@@ -89,13 +98,17 @@ class Lab(LocalCluster):
         control_port: int = 0,
         schema_registry: bool | None = None,
         schema_registry_port: int | None = None,
+        compose: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] | None = None,
+        compose_service: str | None = None,
+        compose_root: str | os.PathLike[str] | None = None,
+        kafka_defaults: bool = False,
     ) -> None:
-        check_types(HostError, str | os.PathLike | None, record=record, data_dir=data_dir)
+        check_types(HostError, str | os.PathLike | None, record=record, data_dir=data_dir, compose_root=compose_root)
         numbers = {"brokers": brokers, "controllers": controllers, "log_dirs": log_dirs, "port": 0 if port is None else port}
         numbers |= {"zookeeper": zookeeper, "zookeeper_port": zookeeper_port, "control_port": control_port}
         # NumPy integers are not int instances, but are accepted.
         check_types(HostError, int, **{name: value for name, value in numbers.items() if not hasattr(value, "__index__")})
-        check_types(HostError, str | None, host=host, advertised_host=advertised_host)
+        check_types(HostError, str | None, host=host, advertised_host=advertised_host, compose_service=compose_service)
         check_types(HostError, Mapping, config=config or {})
         check_types(HostError, Iterable, racks=racks)
         # Check for a trailing slash before converting to Path, which would drop it. Otherwise, the path of a nonexistent directory would be
@@ -110,30 +123,34 @@ class Lab(LocalCluster):
             schema_registry = True
         if isinstance(kafka_version, float):
             raise HostError(translatable('Pass kafka_version as a string, such as "3.9". As a number, 3.10 would be read as 3.1.'))
-        super().__init__(
-            ClusterOptions(
-                brokers=brokers,
-                controllers=controllers,
-                combined=combined,
-                port=port,
-                host=host,
-                advertised_host=advertised_host,
-                data_dir=Path(data_dir) if data_dir is not None else None,
-                config={key: setting_text(value) for key, value in (config or {}).items()},
-                isolation=isolation,
-                racks=tuple(racks),
-                log_dirs=log_dirs,
-                secure=secure,
-                kafka_version=None if kafka_version is None else str(kafka_version),
-                record=None if record is None else RecordOptions(path=Path(record).absolute(), source="Lab", has_contents=record_contents),
-                zookeeper=zookeeper,
-                zookeeper_port=zookeeper_port,
-                identify_processes=identify_processes,
-                control=ControlOptions(port=control_port, source="python") if control or control_port else None,
-                schema_registry=schema_registry,
-                schema_registry_port=schema_registry_port,
-            )
+        check_types(HostError, bool, kafka_defaults=kafka_defaults)
+        if not compose and (compose_service or compose_root or kafka_defaults):
+            raise HostError(translatable("The arguments compose_service, compose_root and kafka_defaults need compose."))
+        options = ClusterOptions(
+            brokers=brokers,
+            controllers=controllers,
+            combined=combined,
+            port=port,
+            host=host,
+            advertised_host=advertised_host,
+            data_dir=Path(data_dir) if data_dir is not None else None,
+            config={key: setting_text(value) for key, value in (config or {}).items()},
+            isolation=isolation,
+            racks=tuple(racks),
+            log_dirs=log_dirs,
+            secure=secure,
+            kafka_version=None if kafka_version is None else str(kafka_version),
+            record=None if record is None else RecordOptions(path=Path(record).absolute(), source="Lab", has_contents=record_contents),
+            zookeeper=zookeeper,
+            zookeeper_port=zookeeper_port,
+            identify_processes=identify_processes,
+            control=ControlOptions(port=control_port, source="python") if control or control_port else None,
+            schema_registry=schema_registry,
+            schema_registry_port=schema_registry_port,
         )
+        if compose:
+            options = _with_compose(options, compose, compose_service, None if compose_root is None else Path(compose_root), kafka_defaults)
+        super().__init__(options)
         self.capture(capture_mb)
 
     def __enter__(self) -> Self:
@@ -175,3 +192,19 @@ class Lab(LocalCluster):
 
         def __setattr__(self, name: str, value: object) -> None:
             super().__setattr__(f"_{name}" if name in _PRIVATE else name, value)
+
+
+def _with_compose(options: ClusterOptions, compose: Any, service: str | None, root: Path | None, kafka_defaults: bool) -> ClusterOptions:
+    """Add the cluster of a Compose file to the options, and log the report."""
+    from kafkalab.lab.containers.compose.cluster import read_compose
+
+    names = compose if isinstance(compose, list | tuple) else [compose]
+    for name in names:
+        check_types(HostError, str | os.PathLike, compose=name)
+    if options.secure:
+        raise HostError(translatable("The Compose file defines the listeners. Remove the argument secure."))
+    options, report = read_compose(list(map(Path, names)), options, service=service, root=root, kafka_defaults=kafka_defaults)
+    for title, lines in report.sections().items():
+        for line in lines:
+            _log.log(logging.WARNING if line in report.warnings else logging.INFO, "%s: %s", title, one_line(line))
+    return options

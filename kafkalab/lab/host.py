@@ -68,6 +68,7 @@ from kafkalab.lab.nodes.rule_control import RuleControl
 from kafkalab.lab.nodes.runner import RunnerFactory
 from kafkalab.lab.nodes.starvation import watch_for_starvation
 from kafkalab.lab.options import ClusterOptions, RecordOptions
+from kafkalab.lab.plan.access import AccessSetup
 from kafkalab.lab.plan.layout import (
     BROKER,
     CONTROLLER,
@@ -86,7 +87,7 @@ from kafkalab.lab.plan.settings import ensemble_settings, node_settings
 from kafkalab.lab.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
 from kafkalab.lab.recorded_commands import RecordedCommands
 from kafkalab.lab.secure.folder import FOLDER_NAME, unmark_secure
-from kafkalab.lab.secure.users import set_passwords
+from kafkalab.lab.secure.users import set_up_access
 from kafkalab.lab.snapshot import ClusterSnapshot, build_snapshot
 from kafkalab.lab.temporary_directory import OwnedTemporaryDirectory, keep_directory
 from kafkalab.lab.watchers.event_log import EventLog
@@ -153,7 +154,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         self._options: Final = options
         self._record = options.record
         self._listeners = options.check()
-        self._settings = node_settings(options.config, options.brokers, on_zookeeper=bool(options.zookeeper))
+        self._access = self._access_to_make = _access_of(options)
+        self._settings = {**self._access.config, **node_settings(options.config, options.brokers, on_zookeeper=bool(options.zookeeper))}
         self.hub: Final = TelemetryHub()
         """The hub that collects telemetry from all nodes."""
         self._ring = self.hub.requests
@@ -294,9 +296,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             make_ready(api_key, preferred_version(api_key))
         self._wait_until_healthy(deadline, partitions=False, only_running=True)
         self._wait_until_listening(deadline)
-        if self._users_to_make:
-            set_passwords(self._admin, self._users_to_make, seconds_left(deadline))
-            self._users_to_make = {}
+        set_up_access(self._admin, self._users_to_make, self._access_to_make, seconds_left(deadline))
+        self._users_to_make, self._access_to_make = {}, AccessSetup()
         create_missing(self, self._topics_to_make)
         self._topics_to_make = ()
         # Assign the replicas explicitly. The controller could otherwise choose a killed broker whose session has not expired yet.
@@ -717,7 +718,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
                 # Switch to a separate lock file, because the node itself has to acquire the regular directory lock.
                 node_lock, self._dir_lock = self._dir_lock, DirLock(data_dir, note, HOST_LOCK_FILE)
                 node_lock.release()
-                self._settings = node_settings(keeping_records(self._options.config), 1)
+                self._settings = {**self._access.config, **node_settings(keeping_records(self._options.config), 1)}
         except DirLocked as e:
             raise DataDirInUse(str(data_dir), e.pid, has_window=e.note == WINDOW) from e
         except OSError as e:
@@ -840,7 +841,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
     def _settings_of(self, node_plan: NodePlan) -> Mapping[str, str]:
         own = next((node.config for node in self._options.nodes if node.node_id == node_plan.node_id), {})
-        return {**self._settings, **own, **({} if node_plan.rack is None else {RACK: node_plan.rack})}
+        secrets = self._access.node_configs.get(node_plan.node_id, {})
+        return {**self._settings, **own, **secrets, **({} if node_plan.rack is None else {RACK: node_plan.rack})}
 
     def _reachable_brokers(self) -> list[Address]:
         with self._supervisor.changed:
@@ -951,6 +953,14 @@ class ClusterHost(LocalCluster):
     def wait_until_all_gone(self, timeout: float | None = None) -> bool:
         """Wait until all nodes have exited. Return False on timeout."""
         return self._supervisor.wait_until_all_gone(timeout)
+
+
+def _access_of(options: ClusterOptions) -> AccessSetup:
+    if options.access is not None or options.compose_source is None:
+        return options.access or AccessSetup()
+    from kafkalab.lab.containers.compose.cluster import read_access
+
+    return read_access(options, options.compose_source)
 
 
 def _disk_full_error(data_dir: Path, free_bytes: int) -> HostError:

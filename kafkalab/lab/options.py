@@ -17,6 +17,7 @@ from kafkalab.engine.protocol.releases import release_named
 from kafkalab.lab.control_options import ControlOptions, check_port
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.new_topics import NewTopic
+from kafkalab.lab.plan.access import AccessSetup, ComposeSource
 from kafkalab.lab.plan.ensemble import CLIENT_ADDRESS, EnsembleOptions
 from kafkalab.lab.plan.layout import check_cluster_id, check_options, roles_in_folder, roles_of_nodes
 from kafkalab.lab.plan.listeners import ListenerPlans, checked_host, plan_listeners
@@ -113,6 +114,10 @@ class ClusterOptions:
     """
     compose_file: str = ""
     """The absolute path of the Compose file that these options were read from, if any."""
+    access: AccessSetup | None = field(default=None, repr=False, compare=False)
+    """The keys, users and ACLs from the Compose project. They are never saved."""
+    compose_source: ComposeSource | None = None
+    """Where ``access`` is read from if it is None."""
 
     def node_roles(self, data_dir: Path | None = None) -> dict[int, frozenset[str]]:
         """Return the roles of the nodes to start, keyed by node id.

@@ -30,6 +30,10 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     parser.addini("kafkalab_brokers", "KafkaLab: number of brokers (default: 1)", default="1")
     parser.addini("kafkalab_controllers", "KafkaLab: number of controllers (default: 1)", default="1")
     parser.addini("kafkalab_zookeeper", "KafkaLab: 1, 3 or 5 ZooKeeper nodes instead of controllers", default="0")
+    parser.addini("kafkalab_compose", "KafkaLab: Compose files that define the cluster, relative to this file", type="paths")
+    parser.addini(
+        "kafkalab_kafka_defaults", "KafkaLab: use the default configs of the Compose file's containers", type="bool", default=False
+    )
     parser.addini("kafkalab_config", "KafkaLab: broker configs, one KEY=VALUE per line", type="linelist")
     parser.addini("kafkalab_topics", "KafkaLab: topics to create for every test, as NAME[:PARTITIONS[:REPLICAS]]", type="args")
     parser.addini("kafkalab_env", "KafkaLab: environment variables to set to the bootstrap servers, as NAME[=TEMPLATE]", type="linelist")
@@ -79,7 +83,7 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
         # ZooKeeper mode, a reset cannot undo a test's changes. If the port is fixed, keeping the cluster running would prevent other tests
         # from using that port.
         is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or any(
-            map(options.get, ("data_dir", "port", "control_port", "schema_registry_port", "zookeeper"))
+            map(options.get, ("data_dir", "port", "control_port", "schema_registry_port", "zookeeper", "compose"))
         )
         lab = start_lab(options, is_recorded=_is_recorded(request.config)) if is_fresh else _kafkalab_pool.take(options)
     if options.get("data_dir") is not None:
@@ -185,6 +189,7 @@ def _ini_options(config: pytest.Config) -> dict[str, Any]:
         if not str(options[name]).isdecimal():
             raise ValueError(f"kafkalab_{name} must be a number, not {options[name]!r}.")
         options[name] = int(options[name])
+    options |= {name: value for name in ("compose", "kafka_defaults") if (value := config.getini(f"kafkalab_{name}"))}
     if config.getini("kafkalab_secure"):
         options["secure"] = True
     if config.getini("kafkalab_schema_registry"):

@@ -27,7 +27,9 @@ def start_lab(options: Options, *, is_recorded: bool = False) -> ReusableLab:
     known = [*inspect.signature(Lab).parameters, "topics"]
     for name in sorted(options.keys() - known):
         raise ValueError(f"Unknown option {name!r}. The options are {', '.join(known)} and fresh.")
-    arguments = {**options, "config": {**TEST_SETTINGS, **options.get("config", {})}}
+    # Configs given to Lab would override those in a Compose file.
+    defaults = {} if options.get("compose") else TEST_SETTINGS
+    arguments = {**options, "config": {**defaults, **options.get("config", {})}}
     given = arguments.pop("topics", ())
     if isinstance(given, Mapping):
         given = [f"{name}:{partitions}" for name, partitions in given.items()]

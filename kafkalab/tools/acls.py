@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
 from itertools import groupby, product
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from kafkalab.client.acls import creation_body, describe_acls, filter_body
+from kafkalab.client.acls import RESOURCE_OPTIONS, ROLE_OPERATIONS, creation_body, describe_acls, filter_body
 from kafkalab.client.errors import check
 from kafkalab.engine.common.acls import (
     CLUSTER_NAME,
@@ -29,21 +29,6 @@ from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER,
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import CreateAclsRequest, DeleteAclsRequest
 
-_RESOURCE_OPTIONS: Final = {
-    "topic": ResourceType.TOPIC,
-    "group": ResourceType.GROUP,
-    "transactional-id": ResourceType.TRANSACTIONAL_ID,
-    "delegation-token": ResourceType.DELEGATION_TOKEN,
-    "user-principal": ResourceType.USER,
-}
-_ROLES: Final[Mapping[str, Mapping[ResourceType, Sequence[AclOperation]]]] = {
-    "producer": {
-        ResourceType.TOPIC: (AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE),
-        ResourceType.TRANSACTIONAL_ID: (AclOperation.WRITE, AclOperation.DESCRIBE),
-    },
-    "idempotent": {ResourceType.CLUSTER: (AclOperation.IDEMPOTENT_WRITE,)},
-    "consumer": {ResourceType.TOPIC: (AclOperation.READ, AclOperation.DESCRIBE), ResourceType.GROUP: (AclOperation.READ,)},
-}
 _OPERATION_WORDS: Final = [operation.word for operation in AclOperation if operation > AclOperation.ANY]
 _OPERATIONS: Final = {operation.word.lower(): operation for operation in AclOperation}
 _PATTERN_TYPES: Final = {pattern_type.name.lower(): pattern_type for pattern_type in PatternType if pattern_type}
@@ -95,7 +80,7 @@ def _patterns(call: ToolCall) -> list[_Pattern]:
     how = _pattern_type(call)
     patterns = {
         _Pattern(kind, name if kind is ResourceType.TRANSACTIONAL_ID else name.strip(), how)
-        for option, kind in _RESOURCE_OPTIONS.items()
+        for option, kind in RESOURCE_OPTIONS.items()
         for name in call.texts(option)
     }
     if call.has("idempotent") or (call.has("cluster") and how is PatternType.LITERAL):
@@ -110,8 +95,8 @@ def _principals(call: ToolCall, option: str) -> list[str]:
 
 
 def _operations(call: ToolCall, kind: ResourceType) -> set[AclOperation]:
-    if roles := call.which(*_ROLES):
-        return {operation for role in roles for operation in _ROLES[role].get(kind, ())}
+    if roles := call.which(*ROLE_OPERATIONS):
+        return {operation for role in roles for operation in ROLE_OPERATIONS[role].get(kind, ())}
     given = {text: _OPERATIONS.get(text.strip().lower(), AclOperation.UNKNOWN) for text in call.texts("operation") or ["All"]}
     valid = (*OPERATIONS[kind], AclOperation.ALL)
     for text, operation in given.items():

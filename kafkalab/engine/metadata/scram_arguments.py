@@ -51,7 +51,29 @@ SCRAM_MECHANISMS: Final = {
 _KNOWN: Final = ("name", "salt", "iterations", "password", "saltedpassword")
 
 
+class SaltedPassword(NamedTuple):
+    """A user's password for one mechanism, in the form that AlterUserScramCredentials takes."""
+
+    name: str
+    mechanism: ScramMechanism
+    salted: bytes
+    salt: bytes
+    iterations: int
+
+    @classmethod
+    def of(cls, name: str, mechanism: str, password: str, salt: bytes, iterations: int = ITERATIONS_MIN) -> SaltedPassword:
+        """Salt a password for a mechanism such as ``SCRAM-SHA-256``."""
+        scram = SCRAM_MECHANISMS[mechanism]
+        return cls(name, scram, scram.salted(password, salt, iterations), salt, iterations)
+
+
 def parse_scram_argument(text: str, *, random_salt: bytes) -> UserScramCredentialRecord:
+    """Like :func:`parse_salted_password`, but return the credential that the server stores."""
+    name, mechanism, salted, salt, iterations = parse_salted_password(text, random_salt=random_salt)
+    return mechanism.credential(name, salted, salt, iterations)
+
+
+def parse_salted_password(text: str, *, random_salt: bytes) -> SaltedPassword:
     """Parse a credential. ``random_salt`` is used if the text does not specify a salt.
 
     :raises ValueError: if the text is invalid. The message matches Kafka's CLI tool.
@@ -88,7 +110,7 @@ def parse_scram_argument(text: str, *, random_salt: bytes) -> UserScramCredentia
     if iterations > ITERATIONS_MAX:
         raise ValueError(f"The 'iterations' value must be <= {ITERATIONS_MAX} for add-scram using {mechanism.name}")
     salted = given if given is not None else mechanism.salted(parts["password"], salt, iterations)
-    return mechanism.credential(parts["name"], salted, salt, iterations)
+    return SaltedPassword(parts["name"], mechanism, salted, salt, iterations)
 
 
 def _component(text: str) -> tuple[str, str]:

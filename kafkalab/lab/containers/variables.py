@@ -55,7 +55,7 @@ _CONTINUATION: Final = re.compile(r"\\\n[ \t]*|(?<= )\\ (?=[\w.-]+=|;)")
 values into a properties file. YAML may already have folded the line break into a space.
 """
 _STORE_FILE: Final = re.compile(r"KAFKA_SSL_(KEYSTORE|TRUSTSTORE)_FILENAME")
-_SECRETS: Final = "/etc/kafka/secrets"
+SECRETS_DIRECTORY: Final = "/etc/kafka/secrets"
 """The directory in which the Apache and Confluent images look for secrets."""
 
 Source = tuple[Path | str, Sequence[Property]]
@@ -138,15 +138,13 @@ def translate(
     _check_files({key: value for key, value in settings.items() if key not in replaced and not has_variable(value)})
     if "java.security.auth.login.config" in variables.get("KAFKA_OPTS", "") and "KAFKA_OPTS" not in environment:
         _log.warning("ignoring the JAAS file in KAFKA_OPTS. To use it, set KAFKA_OPTS in your shell with the file's path on this machine")
+    settings = _users(variables, settings) | settings
     return Container(complete_settings(variables, settings, on_zookeeper), cluster_id_of(variables), _topics(variables, on_zookeeper))
 
 
 def complete_settings(variables: Mapping[str, str], settings: Mapping[str, str], on_zookeeper: bool) -> dict[str, str]:
-    """Add the configs that Kafka container images derive from other variables, and select the correct authorizer for the metadata mode.
-
-    :raises ConfigError: if the number of users does not match the number of passwords.
-    """
-    result = {**_old_listener(variables, settings), **_users(variables, settings), **settings}
+    """Add the listener that Kafka container images derive from other variables, and select the correct authorizer for the metadata mode."""
+    result = {**_old_listener(variables, settings), **settings}
     if result.get(AUTHORIZER) in _ZOOKEEPER_AUTHORIZERS:
         result[AUTHORIZER] = ACL_AUTHORIZER if on_zookeeper else STANDARD_AUTHORIZER
     return result
@@ -165,7 +163,7 @@ def is_image_option(variable: str) -> bool:
 def setting_of(variable: str, value: str, on_zookeeper: bool) -> tuple[str, str] | None:
     """Return the name and value of the broker config that a variable sets, or None if it does not set one."""
     if store := _STORE_FILE.fullmatch(variable):
-        return f"ssl.{store[1].lower()}.location", f"{_SECRETS}/{value}"
+        return f"ssl.{store[1].lower()}.location", f"{SECRETS_DIRECTORY}/{value}"
     key = setting_name(variable)
     is_for_container = _CONTAINER_ONLY_VARIABLES.fullmatch(variable) and not (on_zookeeper and key.startswith("zookeeper."))
     if is_for_container or is_image_option(variable) or not variable.startswith("KAFKA_"):
@@ -220,14 +218,13 @@ def _users(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[st
     """
     if not variables.get(_USERS):
         return {}
-    users, passwords = (re.split("[,;]", variables.get(name, "")) for name in (_USERS, _PASSWORDS))
-    if len(users) != len(passwords) or not all(passwords):
-        raise ConfigError(_USERS, None, f"{_PASSWORDS} must have one password for each user in {_USERS}.")
+    users = users_in(variables[_USERS], variables.get(_PASSWORDS, ""))
+    first = next(iter(users))
     names = [name for name, protocol in protocol_map(settings).items() if "SASL" in protocol and name not in controller_names(settings)]
     in_use = [name for name in names if f"{name}://" in (settings.get(LISTENERS, "") + settings.get(ADVERTISED, "")).upper()]
     options = {
-        "PLAIN": {f"user_{user.strip()}": password for user, password in zip(users, passwords, strict=True)},
-        **{f"SCRAM-SHA-{bits}": {"username": users[0].strip(), "password": passwords[0]} for bits in (256, 512)},
+        "PLAIN": {f"user_{user}": password for user, password in users.items()},
+        **{f"SCRAM-SHA-{bits}": {"username": first, "password": users[first]} for bits in (256, 512)},
     }
     logins = {
         f"{listener_prefix(name)}{mechanism.lower()}.{JAAS_CONFIG}": LoginModule(module_of(mechanism), own).text()
@@ -235,6 +232,17 @@ def _users(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[st
         for mechanism, own in options.items()
     }
     return {"sasl.enabled.mechanisms": ",".join(options), **logins} if logins else {}
+
+
+def users_in(names: str, passwords: str) -> dict[str, str]:
+    """Pair Bitnami's lists of users and passwords.
+
+    :raises ConfigError: if the lists differ in length.
+    """
+    users, words = (re.findall(r"[^,;\s]+", text) for text in (names, passwords))
+    if len(users) != len(words) or not users:
+        raise ConfigError(_USERS, None, f"{_PASSWORDS} must have one password for each user in {_USERS}.")
+    return dict(zip(users, words, strict=True))
 
 
 def topic_texts(variables: Mapping[str, str]) -> list[str]:

@@ -411,6 +411,8 @@ def plan(
             if BROKER in names
             else []
         )
+        hosts = next((node.advertised_hosts for node in node_options if node.node_id == node_id), {})
+        own = [replace(end, advertised=(hosts[end.name], end.port)) if end.name in hosts else end for end in own]
         if CONTROLLER in names:
             own.append(_with_port(listeners.controller, ports.take(listeners.controller.host, quorum.get(node_id))))
         if ZOOKEEPER in names:

@@ -23,6 +23,9 @@ class NodeOptions:
     """
     config: Mapping[str, str] = field(default_factory=dict)
     """The broker configs that override the cluster's configs on this node."""
+    # Omitted from repr(), which is part of the digest of a saved cluster.
+    advertised_hosts: Mapping[str, str] = field(default_factory=dict, repr=False)
+    """The hosts that override the cluster's advertised hosts on this node, keyed by listener name."""
 
 
 def unused_ids(first: int, used: Collection[int]) -> Iterator[int]:

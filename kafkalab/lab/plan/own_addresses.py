@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import socket
 import struct
 import sys
@@ -11,8 +12,11 @@ from ipaddress import IPv4Address, ip_address
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.endpoints import is_loopback, is_wildcard
+from kafkalab.engine.common.endpoints import LOOPBACK, is_loopback, is_wildcard
 
+HOSTS_FILE = (
+    Path(os.environ.get("SYSTEMROOT", "C:/Windows"), "System32/drivers/etc/hosts") if sys.platform == "win32" else Path("/etc/hosts")
+)
 _ROUTES: Final = Path("/proc/net/route")
 _ADDRESS_OF_INTERFACE: Final = 0x8915 if sys.platform == "linux" else 0xC0206921
 """The ``SIOCGIFADDR`` ioctl number, which Python does not define."""
@@ -71,3 +75,13 @@ def _interfaces_of_default_routes() -> list[str]:
         return []
     routes = [line.split() for line in lines]
     return [route[0] for route in sorted(routes, key=lambda route: int(route[6])) if route[1] == route[7] == "00000000"]
+
+
+def is_loopback_alias(host: str) -> bool:
+    """Whether a host is the IPv4 loopback address, or a name that the hosts file maps to it. DNS is not queried."""
+    try:
+        lines = HOSTS_FILE.read_text(encoding="utf-8", errors="replace").lower().splitlines()
+    except OSError:
+        lines = []
+    entries = [line.partition("#")[0].split() for line in lines]
+    return host == LOOPBACK or any(entry[:1] == [LOOPBACK] and host.lower() in entry for entry in entries)

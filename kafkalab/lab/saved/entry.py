@@ -12,6 +12,7 @@ from typing import Any, Final
 import msgspec
 
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.plan.access import ComposeSource
 from kafkalab.lab.plan.nodes import NodeOptions
 
 FILE_VERSION: Final = 1
@@ -24,12 +25,21 @@ _ENTRY_TYPES: Final = {
     "opened_ms": int,
     "noted_digest": str,
 }
-_UNSAVED_OPTIONS: Final = ("cluster_id", "topics", "connect", "control", "schema_registry", "schema_registry_port", "schema_registry_host")
+_UNSAVED_OPTIONS: Final = (
+    "access",
+    "cluster_id",
+    "topics",
+    "connect",
+    "control",
+    "schema_registry",
+    "schema_registry_port",
+    "schema_registry_host",
+)
 """Options that are never saved, because they would have unwanted effects on later runs.
 
 If saved, ``cluster_id`` would give a copy of the cluster the same id as the original. ``topics`` would re-create deleted topics,
 ``connect`` would require Java on every start, and ``control`` would keep the control API exposed to the network. The schema registry
-options are stored in the data directory instead.
+options are stored in the data directory instead, and ``access`` contains secrets.
 """
 _OPTION_TYPES: Final = {
     **{option.name: type(option.default) for option in fields(ClusterOptions) if option.name not in _UNSAVED_OPTIONS},
@@ -40,6 +50,7 @@ _OPTION_TYPES: Final = {
     "config": dict,
     "racks": list,
     "nodes": list,
+    "compose_source": (dict, NoneType),
     "secure": (bool, NoneType),
     "kafka_version": (str, NoneType),
 }
@@ -81,6 +92,7 @@ def to_json(entry: SavedCluster) -> str:
         # after the user had secured the cluster.
         options["secure"] = entry.options.secure or None
         options["nodes"] = msgspec.to_builtins(entry.options.nodes)
+        options["compose_source"] = msgspec.to_builtins(entry.options.compose_source)
         data["options"] = {**options, "data_dir": str(entry.folder), "config": dict(entry.options.config)}
     return json.dumps(data, indent=2) + "\n"
 
@@ -113,6 +125,7 @@ def from_json(key: str, content: bytes) -> SavedCluster:
         raise ValueError("the file contains neither an address nor an absolute path to a data directory")
     given["racks"] = tuple(map(str, given.get("racks", ())))
     given["nodes"] = msgspec.convert(given.get("nodes", ()), tuple[NodeOptions, ...])
+    given["compose_source"] = msgspec.convert(given.get("compose_source"), ComposeSource | None)
     given["config"] = {name: str(value) for name, value in given.get("config", {}).items()}
     return replace(entry, options=ClusterOptions(**given))
 

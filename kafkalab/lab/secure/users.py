@@ -1,18 +1,20 @@
-"""Creates the users' SCRAM credentials on a running cluster."""
+"""Creates the users' SCRAM credentials and ACLs on a running cluster."""
 
 from __future__ import annotations
 
 import secrets
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
+from kafkalab.client.acls import create_acls, describe_acls
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.partition_requests import checked
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MIN, SCRAM_MECHANISMS
+from kafkalab.engine.metadata.scram_arguments import SCRAM_MECHANISMS, SaltedPassword
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.lab.admin import AdminClient
+from kafkalab.lab.plan.access import AccessSetup
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import (
@@ -27,20 +29,46 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
 
     :raises HostError: if this does not succeed before the timeout.
     """
+    salted = [
+        SaltedPassword.of(name, scram, text, secrets.token_bytes(24)) for name, text in passwords.items() for scram in SCRAM_MECHANISMS
+    ]
+    _set_salted(admin, salted, timeout_s)
+
+
+def set_up_access(admin: AdminClient, passwords: Mapping[str, str], access: AccessSetup, timeout_s: float) -> None:
+    """Create the users and ACLs of a Compose file, and wait until all running brokers know them.
+
+    :param passwords: see :func:`set_passwords`. They apply to the users that ``access`` does not have.
+    :raises HostError: if this does not succeed before the timeout.
+    """
+    declared = {password.name for password in access.passwords}
+    set_passwords(admin, {name: text for name, text in passwords.items() if name not in declared}, timeout_s)
+    _set_salted(admin, access.passwords, timeout_s)
+    if access.acls:
+        what = translatable("Creating the ACLs")
+        with admin.task(what, timeout_s) as client:
+            create_acls(client, access.acls)
+        admin.wait_until_applied(what, lambda broker: set(access.acls) <= set(describe_acls(broker)), timeout_s)
+
+
+def _set_salted(admin: AdminClient, passwords: Sequence[SaltedPassword], timeout_s: float) -> None:
+    if not passwords:
+        return
     what = translatable("Creating the users")
     # Send one request per SCRAM mechanism, because a user can appear only once in a request.
-    for scram in SCRAM_MECHANISMS.values():
-        upsertions: list[AlterUserScramCredentialsRequest.Upsertion.Body] = []
-        for name, password in passwords.items():
-            salt = secrets.token_bytes(24)
-            salted = scram.salted(password, salt, ITERATIONS_MIN)
-            upsertions.append(
-                {"name": name, "mechanism": scram.number, "iterations": ITERATIONS_MIN, "salt": salt, "salted_password": salted}
-            )
+    for scram in dict.fromkeys(password.mechanism for password in passwords):
+        upsertions: list[AlterUserScramCredentialsRequest.Upsertion.Body] = [
+            {"name": name, "mechanism": scram.number, "iterations": iterations, "salt": salt, "salted_password": salted}
+            for name, mechanism, salted, salt, iterations in passwords
+            if mechanism == scram
+        ]
         with admin.task(what, timeout_s) as client:
             client.retry(partial(_upsert, client, upsertions))
-    body: DescribeUserScramCredentialsRequest.Body = {"users": [{"name": name} for name in passwords]}
-    admin.wait_until_applied(what, lambda broker: _has_all(broker.send(None, ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, body)), timeout_s)
+    wanted = {(password.name, password.mechanism.number) for password in passwords}
+    body: DescribeUserScramCredentialsRequest.Body = {"users": [{"name": name} for name in {name for name, _ in wanted}]}
+    admin.wait_until_applied(
+        what, lambda broker: wanted <= _known(broker.send(None, ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, body)), timeout_s
+    )
 
 
 def _upsert(client: KafkaClient, upsertions: list[AlterUserScramCredentialsRequest.Upsertion.Body]) -> None:
@@ -48,5 +76,5 @@ def _upsert(client: KafkaClient, upsertions: list[AlterUserScramCredentialsReque
         checked(result)
 
 
-def _has_all(response: DescribeUserScramCredentialsResponse) -> bool:
-    return all(len(result.credential_infos) == len(SCRAM_MECHANISMS) for result in response.results)
+def _known(response: DescribeUserScramCredentialsResponse) -> set[tuple[str, int]]:
+    return {(result.user, credential.mechanism) for result in response.results for credential in result.credential_infos}

@@ -149,7 +149,7 @@ class Switcher(QObject):
         except (HostError, OSError) as error:
             return Listed(entry, is_open, problem=str(error))
 
-    def read_compose(self, path: Path) -> tuple[SavedCluster, dict[str, list[str]]]:
+    def read_compose(self, path: Path, *, kafka_defaults: bool = False) -> tuple[SavedCluster, dict[str, list[str]]]:
         """Parse a Compose file. Return the cluster that it defines and the sections of a report for the user. Do not call this from the Qt
         thread.
 
@@ -159,7 +159,7 @@ class Switcher(QObject):
         from kafkalab.lab.containers.compose.project import override_file
 
         try:
-            options, report = read_compose([path, *filter(None, [override_file(path)])])
+            options, report = read_compose([path, *filter(None, [override_file(path)])], kafka_defaults=kafka_defaults)
         except ConfigError as e:
             raise HostError(str(e)) from e
         return self.library.of_options(options), report.sections()

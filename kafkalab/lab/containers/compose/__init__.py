@@ -1,5 +1,5 @@
 """Builds a cluster plan from the Kafka services in a Docker Compose file. The entry point is :func:`.cluster.read_compose`.
 
-The file is treated purely as data: its commands are never run, its volumes are never opened, and its host names are never used as
-addresses.
+The file is treated purely as data: its commands are never run, and its host names are never looked up or connected to. Mounted files are
+read only if they are inside the project directory.
 """

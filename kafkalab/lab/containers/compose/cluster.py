@@ -7,8 +7,8 @@ import os
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
 from pathlib import Path
+from types import MappingProxyType
 from typing import Final, NamedTuple
 
 from kafkalab.engine.broker.topic_creation import REPLICATION_FACTOR_CONFIGS, too_few_brokers
@@ -17,22 +17,26 @@ from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.release_table import RELEASES
 from kafkalab.engine.protocol.releases import release_on_zookeeper
-from kafkalab.lab.containers.compose.commands import created_topics, script_of
-from kafkalab.lab.containers.compose.configs import own_configs, read_configs, shared_configs
+from kafkalab.lab.containers.compose.access import access_of
+from kafkalab.lab.containers.compose.commands import script_of
+from kafkalab.lab.containers.compose.configs import NodeConfigs, own_configs, read_configs, shared_configs
+from kafkalab.lab.containers.compose.defaults import with_defaults
 from kafkalab.lab.containers.compose.document import ComposeError
 from kafkalab.lab.containers.compose.images import Image
 from kafkalab.lab.containers.compose.listeners import map_listeners, port_number
 from kafkalab.lab.containers.compose.project import Project, Service, override_file, read_project
 from kafkalab.lab.containers.compose.redpanda import registry_addresses
 from kafkalab.lab.containers.compose.report import Report
-from kafkalab.lab.containers.compose.selection import Member, Selection, select, services_at
+from kafkalab.lab.containers.compose.selection import Member, Selection, select
+from kafkalab.lab.containers.compose.setup_commands import Declarations, read_declarations
 from kafkalab.lab.containers.variables import cluster_id_of, first_value, topic_texts
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.new_topics import NewTopic, parse_topic
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.plan.access import AccessSetup, ComposeSource
 from kafkalab.lab.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, ENSEMBLE_SIZES, FIRST_ZOOKEEPER_ID
 from kafkalab.lab.plan.layout import BROKER, CONTROLLER, FIRST_CONTROLLER_ID, check_cluster_id
-from kafkalab.lab.plan.listeners import ADVERTISED, LISTENER_KEYS, LISTENERS, listener_prefix
+from kafkalab.lab.plan.listeners import ADVERTISED, LISTENER_KEYS, LISTENERS, endpoints_in, listener_prefix
 from kafkalab.lab.plan.nodes import NODE_ID_MAX, NodeOptions, unused_ids
 from kafkalab.lab.plan.settings import node_settings
 
@@ -40,7 +44,6 @@ FIRST_GENERATED_ID: Final = 1001
 """The first broker id that Kafka generates in ZooKeeper mode for brokers that have no configured id."""
 REGISTRY_PORT: Final = 8081
 APICURIO_PORT: Final = 8080
-TOPIC_COMMANDS_MAX: Final = 5_000
 _RACK: Final = "broker.rack"
 _ZOOKEEPER_PORTS: Final = ("ZOOKEEPER_CLIENT_PORT", "ZOO_PORT_NUMBER", "ZOO_PORT")
 _REGISTRY_PORTS: Final = ("SCHEMA_REGISTRY_LISTENERS", "SCHEMA_REGISTRY_PORT", "KARAPACE_PORT", "QUARKUS_HTTP_PORT")
@@ -49,7 +52,20 @@ _REGISTRY_LEVELS: Final = (
     "SCHEMA_REGISTRY_AVRO_COMPATIBILITY_LEVEL",
     "KARAPACE_COMPATIBILITY",
 )
-_READ_FIELDS: Final = ("image", "environment", "env_file", "ports", "extends", "profiles", "hostname", "container_name", "network_mode")
+_READ_FIELDS: Final = (
+    "image",
+    "environment",
+    "env_file",
+    "ports",
+    "extends",
+    "profiles",
+    "hostname",
+    "container_name",
+    "network_mode",
+    "volumes",
+)
+_COMPANION_BEHAVIOR: Final = re.compile(r"AUTH|SASL|SECURE|SSL|TLS|SESSION|MODE_MUTABILITY|LEADER_ELIGIBILITY|ACCESS_CONTROL")
+"""Matches the ZooKeeper and registry variables that affect their clients."""
 
 
 class ComposeCluster(NamedTuple):
@@ -66,6 +82,9 @@ def read_compose(
     service: str | None = None,
     env_files: Sequence[Path] = (),
     environment: Mapping[str, str] = os.environ,
+    root: Path | None = None,
+    kafka_defaults: bool = False,
+    extra_defaults: Mapping[str, str] = MappingProxyType({}),
 ) -> ComposeCluster:
     """Plan a cluster from Compose files, without starting it.
 
@@ -73,13 +92,16 @@ def read_compose(
     :param service: the name of a broker, ZooKeeper or schema registry service to start, together with its cluster. Set this if the Compose
         files define several clusters or registries, or if an image is not recognized.
     :param env_files: env files to read instead of the project's ``.env`` file.
+    :param root: the directory in which mounted files may be read. The default is the project directory.
+    :param kafka_defaults: use the containers' defaults instead of KafkaLab's for the configs that the files do not set.
+    :param extra_defaults: the defaults that the caller adds to the result, so that they can be compared with the containers'.
     :raises ConfigError: if a file is invalid or does not define a cluster that KafkaLab can start.
     :raises HostError: if the resulting options are invalid.
     """
     options, report = given or ClusterOptions(), Report()
     if keys := sorted(LISTENER_KEYS & options.config.keys()):
         raise ComposeError(f"The Compose file defines the listeners. Instead of {keys[0]}, use --port, --host or --advertised-host.")
-    project = read_project(paths, env_files, environment)
+    project = read_project(paths, env_files, environment, root)
     selection = select(project, service, report)
     if options.schema_registry is False:
         selection = replace(selection, registry=None)
@@ -88,21 +110,55 @@ def read_compose(
     options = _with_zookeeper(options, selection, set(ids.values()), report)
     if selection.registry is not None:
         options = _with_registry(options, selection.registry, report)
-    options = _with_kafka_nodes(options, selection, ids, environment, report)
+    configs = _node_configs(selection, ids, options.config, environment, report)
+    options = _with_kafka_nodes(options, selection, ids, configs, report)
+    options = with_defaults(options, next(iter(_brokers(selection, configs))), extra_defaults, report, kafka_defaults=kafka_defaults)
+    declared = read_declarations(selection, report)
+    access = access_of(_brokers(selection, configs), ids, declared, options.config, report)
+    source = ComposeSource(
+        tuple(map(os.path.abspath, paths)), service, tuple(map(os.path.abspath, env_files)), None if root is None else os.path.abspath(root)
+    )
     options = replace(
         options,
+        access=access,
+        compose_source=source if access.config or access.passwords or access.acls else None,
         compose_file=os.path.abspath(project.files[0]),
         cluster_id=options.cluster_id or _cluster_id(selection.members, report),
         kafka_version=options.kafka_version or _kafka_version(selection, report),
-        topics=_topics(options, selection, report),
+        topics=_topics(options, selection, declared, report),
     )
+    services = [*(member.service for member in selection.members), *selection.others]
+    report.use(translatable("Mounted files"), *(path for service in services for path in service.files.used))
     opened = {options.schema_registry_port, *(port for node in options.nodes for port in node.ports.values())}
     published = (port for member in selection.members for _, port in member.service.ports)
-    report.ignore(translatable("Published ports"), *(str(port) for port in published if port not in opened))
+    if options.port is None:
+        report.ignore(translatable("Published ports"), *(str(port) for port in published if port not in opened))
     options.check()
     for node in options.nodes:
         _check_configs(options, node, selection, report)
     return ComposeCluster(options, report)
+
+
+def read_access(options: ClusterOptions, source: ComposeSource, environment: Mapping[str, str] = os.environ) -> AccessSetup:
+    """Read the secrets, users and ACLs of a saved cluster from its Compose project again.
+
+    :raises HostError: if the project can no longer provide them.
+    """
+    report, root = Report(), None if source.root is None else Path(source.root)
+    given = {key: value for key, value in options.config.items() if key not in LISTENER_KEYS}
+    try:
+        project = read_project(list(map(Path, source.paths)), list(map(Path, source.env_files)), environment, root)
+        selection = select(project, source.service, report)
+        _check_services(project, selection, report)
+        ids = _node_ids(selection)
+        brokers = _brokers(selection, _node_configs(selection, ids, given, environment, report))
+        for listener in endpoints_in(options.config, LISTENERS):
+            for reason in filter(None, (own.closed.get(listener.name) for own in brokers.values())):
+                raise ComposeError(reason)
+        return access_of(brokers, ids, read_declarations(selection, report), options.config, report)
+    except ConfigError as e:
+        text = translatable("This cluster reads its keys and users from {path}, which failed. {reason}")
+        raise HostError(text.format(path=options.compose_file, reason=e)) from None
 
 
 def _check_configs(options: ClusterOptions, node: NodeOptions, selection: Selection, report: Report) -> None:
@@ -135,15 +191,16 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
             report.warn(warning)
         if service.replicas not in ("", "1"):
             report.warn(translatable("Only one instance of service {service} is started.").format(service=service.name))
-        _report_ignored_fields(service, report)
+        _report_misspelled_fields(service, report)
         if service not in nodes:
-            unused = (name for name in service.variables if name not in (*_ZOOKEEPER_PORTS, *_REGISTRY_PORTS, *_REGISTRY_LEVELS))
-            report.ignore(translatable("ZooKeeper and registry variables"), *unused)
+            unused = filter(_COMPANION_BEHAVIOR.search, service.variables)
+            report.ignore(translatable("ZooKeeper and registry variables"), *(name for name in unused if "KAFKA" not in name))
     for member in selection.members:
         _check_external_config(member, report)
         if member.image.is_redpanda:
             text = translatable(
-                "KafkaLab replaces Redpanda with a Kafka broker for service {service}. Only the service's addresses and node ID are used."
+                "KafkaLab replaces Redpanda with a Kafka broker for service {service}. Only its addresses, node ID and SASL properties "
+                "are used."
             )
             report.warn(text.format(service=member.service.name))
     if (override := override_file(project.files[0])) and override not in project.files:
@@ -152,23 +209,21 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
         )
 
 
-def _report_ignored_fields(service: Service, report: Report) -> None:
-    ignored = [name for name in service.fields if name not in _READ_FIELDS]
-    report.ignore(translatable("Container options"), *ignored)
-    for name in ignored:
+def _report_misspelled_fields(service: Service, report: Report) -> None:
+    for name in (name for name in service.fields if name not in (*_READ_FIELDS, "volumes_from")):
         if not name.startswith("x-") and (similar := difflib.get_close_matches(name, _READ_FIELDS, 1, cutoff=0.85)):
             text = translatable("Service {service} has an unknown field {field}. Did you mean {suggestion}?")
             report.warn(text.format(service=service.name, field=name, suggestion=similar[0]))
 
 
 def _check_external_config(member: Member, report: Report) -> None:
-    """Warn if a node's configs are stored in its container image or in a volume, because KafkaLab reads neither images nor volumes.
+    """Warn if a node's configs are stored in its container image or in a volume that KafkaLab cannot read.
 
     Raise an error instead if the node's listeners are defined only in those unread configs and appear to use TLS or SASL.
     """
     service = member.service
     has_listeners = bool(member.values.keys() & {LISTENERS, ADVERTISED, "advertised.host.name"})
-    if _mounts_config(service) or not (has_listeners or member.image.has_broker):
+    if not member.properties and (_mounts_config(service) or not (has_listeners or member.image.has_broker)):
         hints = " ".join([*member.values, member.variables.get("KAFKA_OPTS", ""), *service.mounts])
         if not has_listeners and re.search(r"ssl|sasl|jaas|krb5|\.jks|certs|certificate|secret", hints.lower()):
             raise ComposeError(
@@ -248,30 +303,37 @@ def _with_registry(options: ClusterOptions, service: Service, report: Report) ->
         options,
         schema_registry=True,
         schema_registry_port=port,
+        schema_registry_host=options.schema_registry_host or options.host,
         schema_registry_compatibility=level or options.schema_registry_compatibility,
     )
 
 
+def _node_configs(
+    selection: Selection, ids: Mapping[Member, int], given: Mapping[str, str], environment: Mapping[str, str], report: Report
+) -> dict[Member, NodeConfigs]:
+    """Read the configs of all nodes, in the order of their ids."""
+    return {member: read_configs(member, given, selection.on_zookeeper, environment, report) for member in sorted(ids, key=ids.__getitem__)}
+
+
+def _brokers(selection: Selection, configs: Mapping[Member, NodeConfigs]) -> dict[Member, NodeConfigs]:
+    return {member: own for member, own in configs.items() if selection.on_zookeeper or BROKER in member.kraft_roles}
+
+
 def _with_kafka_nodes(
-    options: ClusterOptions, selection: Selection, ids: Mapping[Member, int], environment: Mapping[str, str], report: Report
+    options: ClusterOptions, selection: Selection, ids: Mapping[Member, int], configs: Mapping[Member, NodeConfigs], report: Report
 ) -> ClusterOptions:
-    members = sorted(ids, key=ids.__getitem__)
-    configs = {member: read_configs(member, options.config, selection.on_zookeeper, report) for member in members}
-    brokers = {member: configs[member] for member in members if selection.on_zookeeper or BROKER in member.kraft_roles}
+    brokers = _brokers(selection, configs)
     racks = {member: own.settings.pop(_RACK, "") for member, own in brokers.items()}
     shared = shared_configs([own.settings for own in brokers.values()], report)
     reserved = {options.schema_registry_port or 0, *(port for node in options.nodes for port in node.ports.values())}
-    listeners = map_listeners(brokers, replace(options, config={**shared, **options.config}), reserved, environment, report)
+    listeners = map_listeners(brokers, options, reserved, report)
     prefixes = tuple({listener_prefix(name) for ports in listeners.ports.values() for name in ports})
-    unopened = [key for key in shared if key.startswith("listener.name.") and not key.startswith(prefixes)]
-    report.ignore(translatable("Configs for unused listeners"), *unopened)
-    shared = {key: value for key, value in shared.items() if key not in unopened}
+    shared = {key: value for key, value in shared.items() if key.startswith(prefixes) or not key.startswith("listener.name.")}
     nodes = []
-    for member in members:
+    for member in configs:
         ports = listeners.ports.get(member, {}) if options.port is None else {}
-        node = NodeOptions(
-            ids[member], ("broker",) if selection.on_zookeeper else member.kraft_roles, ports, own_configs(configs[member].settings, shared)
-        )
+        roles = (BROKER,) if selection.on_zookeeper else member.kraft_roles
+        node = NodeOptions(ids[member], roles, ports, own_configs(configs[member].settings, shared), listeners.hosts.get(member, {}))
         nodes.append(node)
         addresses = (joined([_port_text(port), f"({name})"], " ") for name, port in ports.items())
         report.use(member.service.name, _role_text(node), *addresses, *node.config, _RACK if racks.get(member) else "")
@@ -327,22 +389,13 @@ def _kafka_version(selection: Selection, report: Report) -> str | None:
     return version
 
 
-def _topics(options: ClusterOptions, selection: Selection, report: Report) -> tuple[NewTopic, ...]:
+def _topics(options: ClusterOptions, selection: Selection, commands: Declarations, report: Report) -> tuple[NewTopic, ...]:
     """Return the topics from the user's options and the topics declared in the Compose file.
 
     As with the real containers, the brokers start even if a topic declaration is invalid.
     """
     declared = [(member.service, text) for member in selection.members for text in topic_texts(member.variables)]
-    for service in (*(member.service for member in selection.members), *selection.others):
-        commands = list(islice(created_topics(service), TOPIC_COMMANDS_MAX))
-        declared += [(service, text) for address, text in commands if not services_at(address, selection.foreign)]
-        if not commands and service in selection.others and Image.parse(service.image).has_broker and script_of(service):
-            report.warn(
-                translatable(
-                    "KafkaLab does not run the container command for {service}. If that command creates topics, create them with "
-                    "--topic instead."
-                ).format(service=service.name)
-            )
+    declared += commands.topics
     given, topics = {topic.name for topic in options.topics}, dict[str, NewTopic]()
     for service, text in declared:
         try:

@@ -1,22 +1,72 @@
-"""Extracts topic definitions and config overrides from a Compose service's commands, without running them."""
+"""Finds options and tool calls in a Compose service's commands, without running them."""
 
 from __future__ import annotations
 
+import posixpath
 import re
-from collections.abc import Iterator, Mapping
-from contextlib import suppress
-from itertools import takewhile
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import Final
 
-from kafkalab.engine.common.config import ConfigError
+from kafkalab.lab.containers.compose.images import Image
 from kafkalab.lab.containers.compose.project import Service
-from kafkalab.lab.containers.interpolation import interpolate
 
 SCRIPT_LENGTH_MAX: Final = 100_000
-LOOP_ITEMS_MAX: Final = 500
-_TOPIC_COMMAND: Final = re.compile(r"kafka-topics(?:\.sh)?\s((?:(?!kafka-topics)[^;&|\n]){1,2000})")
-_OPTION: Final = re.compile(r"--([a-z-]+)[=\s]+(?!--)([^\s;)]+)")
-_LOOP: Final = re.compile(r"\bfor\s+(\w+)\s+in\s([^;]{1,5000}?)[;\s]+do\b")
+_TOOL: Final = re.compile(
+    r"(rpk|kafka-(?:topics|configs|acls|storage|server-start|console-producer|features|delegation-tokens|reassign-partitions))(?:\.sh)?"
+)
+_FLAGS: Final = frozenset(
+    "add alter cluster consumer create force idempotent if-not-exists ignore-formatted producer verbose".split()  # noqa: SIM905
+)
+"""The options that take no value, among those that may be followed by an operand."""
+
+
+class Call:
+    """A call of one of Kafka's tools or of ``rpk``."""
+
+    def __init__(self, tool: str, words: Sequence[str]) -> None:
+        self.tool = tool
+        self.words = words
+        self.operands: list[str] = []
+        self._options: dict[str, list[str]] = {}
+        name = ""
+        for word in words:
+            if option := re.fullmatch(r"--?([A-Za-z][\w.-]*)(?:=(.*))?", word, re.DOTALL):
+                self._options.setdefault(option[1], []).extend([] if option[2] is None else [option[2]])
+                name = option[1] if option[2] is None and option[1] not in _FLAGS else ""
+            else:
+                (self._options[name] if name else self.operands).append(word)
+                name = ""
+
+    def has(self, *names: str) -> bool:
+        """Whether one of the options is given."""
+        return any(name in self._options for name in names)
+
+    def values(self, *names: str) -> list[str]:
+        """Return all values of the options."""
+        return [value for name in names for value in self._options.get(name, ())]
+
+    def value(self, *names: str, default: str = "") -> str:
+        """Return the last value of the options."""
+        return [default, *self.values(*names)][-1]
+
+
+def calls_of(service: Service, *tools: str) -> Iterator[Call]:
+    """Yield a service's calls of the given tools, or of all tools. A call may be the argument of a wrapper such as ``timeout``."""
+    for number, words in enumerate(service.trace.commands):
+        # YAML may have folded the line of a topic command into that of a preceding echo.
+        if words[0] in ("echo", "printf", "which", "ls", "chmod", "[", "[[") and "--create" not in words:
+            continue
+        starts = [
+            (index, tool[1])
+            for index, word in enumerate(words)
+            if (tool := _TOOL.fullmatch(posixpath.basename(word))) and not (index and words[index - 1].startswith("--topic"))
+        ]
+        if not starts and not number and Image.parse(service.image).is_redpanda:
+            starts = [(-1, "rpk")]  # The image's entrypoint passes its arguments to rpk.
+        for (start, name), (end, _) in pairwise([*starts, (len(words), "")]):
+            if name in tools or not tools:
+                yield Call(name, words[start + 1 : end])
 
 
 def script_of(service: Service) -> str:
@@ -26,51 +76,11 @@ def script_of(service: Service) -> str:
     return re.sub(r"""\\?["']""", "", re.sub(r"\\\s|\n(?=--)", " ", text))
 
 
-def options_of(service: Service) -> list[tuple[str, str]]:
-    """Return the name and value of each long option in a service's commands. References to the container's environment variables are
-    expanded.
-    """
-    return [(option, _expanded(value, service.variables)) for option, value in _OPTION.findall(script_of(service))]
+def option_values(service: Service, name: str) -> list[str]:
+    """Return the values of an option in all commands of a service."""
+    return [value for words in service.trace.commands for value in Call("", words).values(name)]
 
 
 def overrides_of(service: Service) -> dict[str, str]:
     """Return the configs in ``kafka-server-start.sh --override KEY=VALUE`` options."""
-    pairs = (value.partition("=") for option, value in options_of(service) if option == "override")
-    return {key: value for key, _, value in pairs}
-
-
-def created_topics(service: Service) -> Iterator[tuple[str, str]]:
-    """Yield the server address and topic definition from each ``kafka-topics --create`` command. The definition uses the same syntax as
-    KafkaLab's ``--topic`` option.
-
-    A ``for`` loop over a list of words is unrolled, and its loop variable is expanded. No other shell variables are expanded, so a topic
-    definition that contains one is invalid.
-    """
-    script = script_of(service)
-    loops = list(_LOOP.finditer(script))
-    for command in _TOPIC_COMMAND.finditer(script):
-        if "--create" not in command[1]:
-            continue
-        scopes = [service.variables]
-        for loop in loops:
-            if loop.end() <= command.start() and re.search(rf"\$\{{?{loop[1]}\b", command[1]):
-                words = _expanded(loop[2], service.variables)
-                if not re.search("[$`]", words):
-                    scopes = [service.variables | {loop[1]: word} for word in words.split()[:LOOP_ITEMS_MAX]]
-        for scope in scopes:
-            pairs = [(option, _expanded(value, scope)) for option, value in _OPTION.findall(command[1])]
-            options = dict(pairs)
-            numbers = [options.get("partitions", "1" if "replication-factor" in options else ""), options.get("replication-factor", "")]
-            configs = ",".join(value for option, value in pairs if option == "config")
-            parts = [options.get("topic", "?"), *takewhile(lambda number: number not in ("", "-1"), numbers), configs]
-            yield options.get("bootstrap-server", options.get("zookeeper", "")), ":".join(filter(None, parts))
-
-
-def _expanded(text: str, variables: Mapping[str, str]) -> str:
-    """Expand references to the container's environment variables. If any referenced variable is unknown, return the text unchanged."""
-    unset: list[str] = []
-    with suppress(ConfigError):
-        result = interpolate(text, variables, "", unset.append)
-        if not unset:
-            return result
-    return text
+    return dict(value.partition("=")[::2] for value in option_values(service, "override"))

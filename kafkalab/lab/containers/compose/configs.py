@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError, find_definition, nearest_names
@@ -11,12 +11,25 @@ from kafkalab.engine.common.config.broker_config import check_kraft_bounds
 from kafkalab.engine.common.config.providers import has_variable
 from kafkalab.engine.common.config.without_effect import settings_without_effect
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.containers.compose.commands import overrides_of
+from kafkalab.engine.security.jaas import JAAS_CONFIG
 from kafkalab.lab.containers.compose.document import ComposeError
+from kafkalab.lab.containers.compose.mounts import UNKNOWN
 from kafkalab.lab.containers.compose.report import NAMES_SHOWN_MAX, Report
+from kafkalab.lab.containers.compose.sasl import SERVER_HANDLER, Logins
 from kafkalab.lab.containers.compose.selection import Member
-from kafkalab.lab.containers.variables import complete_settings, is_image_option, setting_name, setting_of
-from kafkalab.lab.plan.listeners import BETWEEN_BROKERS, LISTENER_KEYS, PROTOCOL_BETWEEN_BROKERS
+from kafkalab.lab.containers.compose.tls import STORE_KEY, Stores
+from kafkalab.lab.containers.variables import complete_settings, is_image_option, setting_of
+from kafkalab.lab.plan.listeners import (
+    ADVERTISED,
+    BETWEEN_BROKERS,
+    KNOWN_PROTOCOLS,
+    LISTENER_KEYS,
+    LISTENERS,
+    PLAINTEXT,
+    PROTOCOL_BETWEEN_BROKERS,
+    listener_prefix,
+    protocol_map,
+)
 from kafkalab.lab.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, TYPO_SIMILARITY_MIN
 
 _TOPOLOGY_KEYS: Final = (
@@ -32,44 +45,101 @@ _INTERNAL_KEYS: Final = (
 )
 _OUTSIDE_SUFFIXES: Final = (".location", ".file", ".url", ".path")
 _SECURITY_KEY: Final = re.compile(r"(ssl|sasl|listener\.name|authorizer|principal)\..*|super\.users|.*\.policy\.class\.name")
+_SECURITY_VARIABLE: Final = re.compile(
+    r"KAFKA_(SSL_\w+_(FILENAME|CREDENTIALS)|TLS_\w+|CERTIFICATE_\w+|(CLIENT|BROKER)_(USER|PASSWORD|SASL)\w*)"
+)
+"""Matches the variables from which an image derives its security configs."""
+_WITHOUT_CONSEQUENCE: Final = re.compile(
+    r".*(threads|buffer\.(bytes|size)|purgatory).*|num\.recovery.*|metric.*|(listener\.name\..*)?security\.protocol|auto\.include\.jmx.*"
+    r"|zookeeper\.(ssl|tls|sasl|set\.acl|client\.?cnxn|protocol|user|password).*"
+    r"|(advertised\.)?host\.name|confluent\.(.*(replication\.factor|replicas|min\.isr)|(metrics|support|license|reporters)\..*)"
+)
+"""Matches the configs that KafkaLab ignores without any effect on clients. They are left out of the report."""
+_IGNORED_BY_KAFKA: Final = (JAAS_CONFIG, SERVER_HANDLER)
+"""Brokers use these configs only with the prefix of a listener and a mechanism."""
 
 
 class NodeConfigs(NamedTuple):
     """The Kafka configs for a single Compose service."""
 
     settings: dict[str, str]
-    """The configs to apply. The container's listener configs are included too."""
-    unavailable: list[str]
-    """The names of the configs that were left out because they refer to a file or a host."""
+    """The configs to apply, apart from the secret ones. The container's listener configs are included too."""
+    secrets: dict[str, str]
+    """The key store, trust store and JAAS configs, and all other passwords."""
+    scram_users: dict[tuple[str, str], str]
+    """The passwords that the image would create, keyed by user and mechanism."""
+    closed: dict[str, str]
+    """The reason why a listener cannot be opened, keyed by its name. KafkaLab never opens such a listener with weaker security instead."""
+    warnings: dict[str, list[str]]
+    """The warnings to report if a listener is opened, keyed by its name."""
 
 
-def read_configs(member: Member, replaced: Collection[str], on_zookeeper: bool, report: Report) -> NodeConfigs:
-    """Convert a service's environment variables to configs and validate them. Ignored variables are added to the report.
+def read_configs(
+    member: Member, given: Mapping[str, str], on_zookeeper: bool, environment: Mapping[str, str], report: Report
+) -> NodeConfigs:
+    """Convert a service's environment variables and mounted files to configs and validate them. Ignored variables are added to the report.
 
-    :param replaced: the configs set on the command line. These override the values in the file.
+    :param given: the configs set on the command line. These override the values in the file.
     :raises ComposeError: if a value is invalid.
     """
-    found = {name: setting_of(name, value, on_zookeeper) for name, value in member.variables.items() if not is_image_option(name)}
-    found |= {key: (key, value) for key, value in overrides_of(member.service).items()}
+    settings, unavailable = _valid_settings(member, given, on_zookeeper, report)
+    stores = Stores(member, settings, given, unavailable)
+    logins = Logins(member, {**settings, **given}, unavailable, environment)
+    closed, warnings = dict[str, str](), dict[str, list[str]]()
+    protocols = {name: name for name in KNOWN_PROTOCOLS} | protocol_map(settings)
+    settings = {key: value for key, value in settings.items() if not STORE_KEY.fullmatch(key)}
+    has_tls = False
+    for name in _listener_names(member):
+        protocol, reason = protocols.get(name, ""), ""
+        if protocol.endswith("SSL"):
+            has_tls, reason = True, stores.obstacle(name, protocol, settings)
+        if protocol.startswith("SASL") and not reason:
+            has_mechanism, reasons = logins.configure(name)
+            reason = "" if has_mechanism else next(iter(reasons.values()), "")
+            text = translatable("Listener {listener} does not offer {mechanism}. {reason}")
+            warnings[name] = [text.format(listener=name, mechanism=mechanism, reason=why) for mechanism, why in reasons.items()]
+        if reason:
+            closed[name] = translatable("Listener {listener} cannot be opened. {reason}").format(listener=name, reason=reason)
+    settings |= {key: value for key, value in ((stores.settings if has_tls else {}) | logins.settings).items() if key not in given}
+    secrets = {key: settings.pop(key) for key in list(settings) if STORE_KEY.fullmatch(key) or _is_password(key)}
+    return NodeConfigs(settings, secrets, logins.scram_users, closed, warnings)
+
+
+def _listener_names(member: Member) -> list[str]:
+    names = re.findall(r"(?<![\w.-])([\w.-]+)://", f"{member.values.get(LISTENERS)},{member.values.get(ADVERTISED)}".upper())
+    return list(dict.fromkeys(names)) or [PLAINTEXT]
+
+
+def _is_password(key: str) -> bool:
+    return (definition := find_definition(key)) is not None and definition.is_sensitive
+
+
+def _valid_settings(member: Member, given: Mapping[str, str], on_zookeeper: bool, report: Report) -> tuple[dict[str, str], list[str]]:
+    """Return the configs to apply, and the names of those that were left out because they refer to a file or a host."""
+    if unread := list(filter(member.image.ignores, member.service.variables)):
+        text = translatable("The image of service {service} does not read these variables, so KafkaLab ignores them too: {names}.")
+        report.warn(text.format(service=member.service.name, names=", ".join(unread[:NAMES_SHOWN_MAX])))
+    prefixes = tuple(map(listener_prefix, _listener_names(member)))
     settings, unavailable = {}, []
-    for name, setting in found.items():
-        key, value = setting or (setting_name(name), "")
+    for name, key, value in _candidates(member, on_zookeeper):
         definition = find_definition(key)
-        if key in _TOPOLOGY_KEYS and (on_zookeeper or key not in OWNED_ON_ZOOKEEPER):
+        if key in (*_TOPOLOGY_KEYS, *_INTERNAL_KEYS, *_IGNORED_BY_KAFKA) or (
+            key.startswith("listener.name.") and not key.startswith(prefixes)
+        ):
             continue
-        if setting is None or key in _INTERNAL_KEYS:
-            report.ignore(translatable("Container-only variables"), name)
-        elif key in replaced:
+        if key in given:
             report.ignore(translatable("Overridden on the command line"), name)
         elif key in LISTENER_KEYS:
             settings[key] = value
         elif definition is None or (key in ZOOKEEPER_CONFIGS and not on_zookeeper):
-            _report_unknown(name, key, report)
-        elif key.endswith(_OUTSIDE_SUFFIXES) or has_variable(value):
+            if not _WITHOUT_CONSEQUENCE.fullmatch(key):
+                _report_unknown(name, key, report)
+        elif (key.endswith(_OUTSIDE_SUFFIXES) and not STORE_KEY.fullmatch(key)) or has_variable(value) or UNKNOWN in value:
             unavailable.append(key)
             report.ignore(translatable("Configs that reference files or hosts"), name)
         elif settings_without_effect({key: value}) and not _SECURITY_KEY.fullmatch(key):
-            report.ignore(translatable("Configs that have no effect in KafkaLab"), name)
+            if not _WITHOUT_CONSEQUENCE.fullmatch(key):
+                report.ignore(translatable("Configs that have no effect in KafkaLab"), name)
         else:
             try:
                 definition.parse(value)
@@ -77,7 +147,26 @@ def read_configs(member: Member, replaced: Collection[str], on_zookeeper: bool, 
                 raise ComposeError(f"Service {member.service.name}, {name}: {e}") from None
             if on_zookeeper or _is_within_kraft_bounds(key, value, report):
                 settings[key] = value
-    return NodeConfigs(complete_settings(member.variables, settings, on_zookeeper), unavailable)
+    return complete_settings(member.variables, settings, on_zookeeper), unavailable
+
+
+def _candidates(member: Member, on_zookeeper: bool) -> list[tuple[str, str, str]]:
+    """Return the name in the file, the config name and the value of each config. A later source replaces an earlier one."""
+    found = {key: (key, value) for key, value in member.properties.items() if value}
+    for name, text in member.variables.items():
+        is_config = not is_image_option(name) and not _SECURITY_VARIABLE.fullmatch(name)
+        if is_config and (setting := setting_of(name, text, on_zookeeper)):
+            key, value = setting
+            if member.is_bitnami:
+                key = re.sub(r"(?<=^listener\.name\.sasl)\.(?=ssl\.|plaintext\.)", "_", key)
+            # The images write the values to a properties file, in which these sequences are escapes.
+            if STORE_KEY.fullmatch(key) and "-----BEGIN" in value:
+                value = value.replace("\\n", "\n")
+            elif key.endswith(JAAS_CONFIG) and not re.search(r'(?<!\\)"', value):
+                value = value.replace('\\"', '"')
+            found[key] = name, value
+    found |= {key: (key, value) for key, value in member.overrides.items() if value}
+    return [(name, key, value) for key, (name, value) in found.items()]
 
 
 def _is_within_kraft_bounds(key: str, value: str, report: Report) -> bool:

@@ -16,6 +16,10 @@ _CONFLUENT_RELEASES: Final = {3: (0, 10), 4: (1, 0), 5: (2, 0), 6: (2, 6), 7: (3
 Each later Confluent minor release increments the Kafka minor version by one.
 """
 _LAST_WURSTMEISTER_RELEASE: Final = (2, 8)
+BITNAMI_PREFIX: Final = "KAFKA_CFG_"
+_WITHOUT_BITNAMI_PREFIX: Final = ("apache", "confluentinc", "debezium", "strimzi", "ubuntu", "wurstmeister")
+_NEEDS_BITNAMI_PREFIX: Final = re.compile(r"KAFKA_(SSL_|SASL_|LISTENER_NAME_|AUTHORIZER_|SUPER_USERS|ALLOW_EVERYONE_)")
+"""Matches security configs without the prefix. Bitnami's image accepts only some general configs in that form."""
 _VERSION: Final = r"(\d{1,2})\.(\d{1,2})"
 
 
@@ -41,6 +45,17 @@ class Image(NamedTuple):
     def is_redpanda(self) -> bool:
         """Whether the image contains Redpanda, which KafkaLab replaces with a Kafka broker."""
         return self.name == "redpanda"
+
+    @property
+    def is_bitnami(self) -> bool:
+        """Whether the image is Bitnami's, or a known copy of it."""
+        return self.vendor.startswith(("bitnami", "soldevelo")) or self.name.startswith("bitnami-")
+
+    def ignores(self, variable: str) -> bool:
+        """Whether the image is known not to read a variable that other images read. A custom image may follow any convention."""
+        if self.is_bitnami:
+            return bool(_NEEDS_BITNAMI_PREFIX.match(variable))
+        return variable.startswith(BITNAMI_PREFIX) and (self.vendor in _WITHOUT_BITNAMI_PREFIX or self.name.startswith("cp-"))
 
     @property
     def is_apicurio(self) -> bool:

@@ -1,7 +1,7 @@
 """Maps the listeners of broker containers to ports on this machine.
 
 Each listener keeps its name and security protocol, and binds to the host port that Docker would publish for it. Host names in the Compose
-file are used only to determine which listener is intended for clients on the Docker host.
+file determine which listener is intended for clients on the Docker host. They are never bound to or looked up.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, is_loopback, is_wildcard
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.security.jaas import JAAS_CONFIG
 from kafkalab.lab.containers.compose.configs import NodeConfigs
 from kafkalab.lab.containers.compose.document import ComposeError
 from kafkalab.lab.containers.compose.report import Report
@@ -29,10 +28,10 @@ from kafkalab.lab.plan.listeners import (
     Named,
     checked_host,
     controller_names,
-    listener_prefix,
     listeners_text,
     protocol_map,
 )
+from kafkalab.lab.plan.own_addresses import is_loopback_alias
 from kafkalab.lab.plan.ports import PORT_MAX
 
 _ENTRY: Final = re.compile(r"([\w.-]+)://(.*):(\d{0,5}|[$_].*)", re.ASCII)
@@ -54,6 +53,7 @@ class _Listener(NamedTuple):
     name: str
     port: int
     protocol: str
+    advertised_host: str
 
 
 class HostListeners(NamedTuple):
@@ -62,6 +62,8 @@ class HostListeners(NamedTuple):
     config: dict[str, str]
     ports: dict[Member, dict[str, int]]
     """Each broker's ports, keyed by listener name. The listener for local clients comes first. Port 0 means that a free port is picked."""
+    hosts: dict[Member, dict[str, str]]
+    """The advertised hosts that each broker keeps because its certificate may name them, keyed by listener name."""
 
 
 def port_number(text: str | None, default: int) -> int:
@@ -73,25 +75,24 @@ def map_listeners(
     brokers: Mapping[Member, NodeConfigs],
     options: ClusterOptions,
     reserved: Collection[int],
-    environment: Mapping[str, str],
     report: Report,
 ) -> HostListeners:
     """Choose the listeners to open and their ports.
 
-    :param options: the cluster options, including the configs shared by all brokers.
     :param reserved: the ports reserved for ZooKeeper and the schema registry.
     :raises ConfigError: if a listener is malformed, or a broker has no listener that can be opened.
     """
     host = LOCALHOST if options.host is None else checked_host("host", options.host)
     serves_containers = not is_loopback(host) or options.advertised_host is not None
     chosen: list[_Listener] = []
+    closed = {name: reason for configs in reversed(list(brokers.values())) for name, reason in configs.closed.items()}
     for member, configs in brokers.items():
         listeners = list(_listeners_of(member, configs.settings))
         if not serves_containers and any(listener.reach < Reach.INTERNAL for listener in listeners):
             internal = [listener.name for listener in listeners if listener.reach is Reach.INTERNAL]
             report.ignore(translatable("Listeners that only containers can reach"), *internal)
             listeners = [listener for listener in listeners if listener.name not in internal]
-        obstacles = [_unavailable_reason(listener, options.config, configs.unavailable, environment) for listener in listeners]
+        obstacles = [closed.get(listener.name) for listener in listeners]
         if all(obstacles):
             raise ComposeError(f"Service {member.service.name}: {obstacles[0] if obstacles else 'the broker has no client listener.'}")
         for listener, obstacle in zip(listeners, obstacles, strict=True):
@@ -99,6 +100,8 @@ def map_listeners(
                 report.warn(obstacle)
             else:
                 chosen.append(listener)
+                for warning in configs.warnings.get(listener.name, ()):
+                    report.warn(warning)
     chosen.sort(key=lambda listener: (listener.reach, listener.protocol != PLAINTEXT))
     first: dict[str, _Listener] = {}
     for listener in chosen:
@@ -121,7 +124,29 @@ def map_listeners(
         Named(named.name, _advertised_host(first[named.name], first.values(), host, options.advertised_host), named.port) for named in bound
     ]
     protocols = ",".join(f"{name}:{listener.protocol}" for name, listener in first.items())
-    return HostListeners({LISTENERS: listeners_text(bound), ADVERTISED: listeners_text(advertised), PROTOCOLS: protocols}, ports)
+    config = {LISTENERS: listeners_text(bound), ADVERTISED: listeners_text(advertised), PROTOCOLS: protocols}
+    return HostListeners(config, ports, {} if options.host or options.advertised_host else _kept_hosts(chosen, report))
+
+
+def _kept_hosts(listeners: Collection[_Listener], report: Report) -> dict[Member, dict[str, str]]:
+    """Keep the advertised host of a TLS listener if it leads to loopback. Clients check the certificate against that name."""
+    hosts: dict[Member, dict[str, str]] = {}
+    replaced: dict[str, None] = {}
+    has_local_name = any(listener.protocol.endswith("SSL") and is_loopback(listener.advertised_host) for listener in listeners)
+    for listener in listeners:
+        if not listener.protocol.endswith("SSL") or listener.advertised_host.lower() in ("", LOCALHOST):
+            continue
+        if is_loopback_alias(listener.advertised_host):
+            hosts.setdefault(listener.member, {})[listener.name] = listener.advertised_host
+        elif re.fullmatch(r"[A-Za-z][\w.-]*", listener.advertised_host) and not has_local_name:
+            replaced[listener.advertised_host] = None
+    if replaced:
+        text = translatable(
+            "The TLS listeners advertise localhost instead of {hosts}. If their certificates do not name localhost, map those names to "
+            "127.0.0.1 in your hosts file."
+        )
+        report.warn(text.format(hosts=", ".join(replaced)))
+    return hosts
 
 
 def _advertised_host(listener: _Listener, listeners: Collection[_Listener], host: str, advertised_host: str | None) -> str:
@@ -156,7 +181,7 @@ def _listeners_of(member: Member, settings: Mapping[str, str]) -> Iterator[_List
         else:
             reach = Reach.ADVERTISED_FOR_HOST if is_for_host else Reach.INTERNAL
             port = named.port or container_port
-        yield _Listener(reach, member, name, port, _protocol_of(member, name, settings))
+        yield _Listener(reach, member, name, port, _protocol_of(member, name, settings), named.host)
 
 
 def _entries(member: Member, settings: Mapping[str, str], key: str) -> dict[str, Named]:
@@ -176,35 +201,3 @@ def _protocol_of(member: Member, name: str, settings: Mapping[str, str]) -> str:
     if re.search("SSL|TLS|SASL|SECUR", name) or any(key.startswith(("ssl.", "sasl.")) for key in member.values):
         raise ComposeError(f"Service {member.service.name}: {PROTOCOLS} does not define a security protocol for the listener {name}.")
     return PLAINTEXT
-
-
-def _unavailable_reason(
-    listener: _Listener, config: Mapping[str, str], unavailable: Collection[str], environment: Mapping[str, str]
-) -> str:
-    """Explain why a secured listener cannot be opened, or return an empty string if it can. KafkaLab never opens such a listener with
-    weaker security instead.
-    """
-    prefix = listener_prefix(listener.name)
-    own = {key.removeprefix(prefix) for key in config}
-    missing = [key for key in unavailable if key.startswith(prefix) or not key.startswith("listener.name.")]
-    needed = []
-    if listener.protocol.endswith("SSL"):
-        needed += [key for key in missing if "ssl." in key.removeprefix(prefix)]
-        if not needed and not own & {"ssl.keystore.location", "ssl.keystore.key"}:
-            needed.append("ssl.keystore.location")
-    if listener.protocol.startswith("SASL"):
-        needed += [key for key in missing if "sasl." in key.removeprefix(prefix)]
-    if needed:
-        text = translatable(
-            "Listener {listener} cannot be opened because it depends on files or hosts that are only available in the containers. Set "
-            "{keys} and any passwords with --config."
-        )
-        return text.format(listener=listener.name, keys=", ".join(needed))
-    has_users = any(key.startswith(prefix) and key.endswith(JAAS_CONFIG) for key in config)
-    if listener.protocol.startswith("SASL") and not has_users and "auth.login.config" not in environment.get("KAFKA_OPTS", ""):
-        text = translatable(
-            "Listener {listener} cannot be opened because KafkaLab cannot read the JAAS file inside the container. To use a local "
-            "file, set KAFKA_OPTS=-Djava.security.auth.login.config=FILE in your shell."
-        )
-        return text.format(listener=listener.name)
-    return ""

@@ -1,19 +1,26 @@
-"""Converts ``redpanda start`` options to the equivalent Kafka broker environment variables."""
+"""Converts ``redpanda start`` options and Redpanda's SASL properties to the equivalent Kafka broker environment variables."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.lab.containers.compose.commands import options_of, script_of
+import yaml
+
+from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
+from kafkalab.lab.containers.compose.commands import calls_of, option_values, script_of
 from kafkalab.lab.containers.compose.images import Image
+from kafkalab.lab.containers.compose.mounts import Unreadable
 from kafkalab.lab.containers.compose.project import Service
 from kafkalab.lab.plan.listeners import DEFAULT_PORT, PLAINTEXT
 
-_SECURITY: Final = re.compile(
-    r"(enable_sasl|enable_authorization)[=:\s]+true|kafka_api_tls|authentication_method|RP_BOOTSTRAP_USER", re.IGNORECASE
-)
+BOOTSTRAP_USER: Final = "RP_BOOTSTRAP_USER"
+SECURITY_PROPERTIES: Final = ("enable_sasl", "kafka_enable_authorization", "superusers", "sasl_mechanisms")
+_BOOTSTRAP_FILE: Final = "/etc/redpanda/.bootstrap.yaml"
+_LISTENER_SECURITY: Final = re.compile(r"kafka_api_tls|authentication_method")
 
 
 def is_redpanda_broker(service: Service) -> bool:
@@ -24,8 +31,11 @@ def is_redpanda_broker(service: Service) -> bool:
     return Image.parse(service.image).is_redpanda and (not script or bool(re.search(r"(^|redpanda\s+|rpk\s+)start\b", script)))
 
 
-def as_kafka(service: Service) -> Service:
-    """Convert a Redpanda broker service to use the equivalent Kafka environment variables. Other services are returned unchanged."""
+def as_kafka(service: Service, services: Sequence[Service]) -> Service:
+    """Convert a Redpanda broker service to use the equivalent Kafka environment variables. Other services are returned unchanged.
+
+    :param services: the services whose ``rpk`` commands may set cluster properties.
+    """
     if not is_redpanda_broker(service):
         return service
     variables = {
@@ -35,18 +45,42 @@ def as_kafka(service: Service) -> Service:
         "KAFKA_LISTENERS": ",".join(map(_listener, _values(service, "kafka-addr"))),
         "KAFKA_ADVERTISED_LISTENERS": ",".join(map(_listener, _values(service, "advertise-kafka-addr"))),
     }
-    errors = list(service.errors)
-    if _SECURITY.search(" ".join([script_of(service), *service.variables])):
+    properties, errors = _properties(service, services), list(service.errors)
+    has_sasl = properties.get("enable_sasl") == ["true"]
+    has_authorizer = properties.get("kafka_enable_authorization", ["true"] if has_sasl else []) == ["true"]
+    if has_sasl:
+        names = re.findall(r"([\w.-]+)://", variables["KAFKA_LISTENERS"] + "," + variables["KAFKA_ADVERTISED_LISTENERS"])
+        variables["KAFKA_LISTENER_SECURITY_PROTOCOL_MAP"] = ",".join(
+            f"{name}:SASL_PLAINTEXT" for name in dict.fromkeys([PLAINTEXT, *names])
+        )
+        variables["KAFKA_SASL_ENABLED_MECHANISMS"] = "SCRAM-SHA-256,SCRAM-SHA-512"
+    if has_authorizer:
+        variables["KAFKA_AUTHORIZER_CLASS_NAME"] = STANDARD_AUTHORIZER
+        variables["KAFKA_SUPER_USERS"] = ";".join(f"User:{name}" for name in properties.get("superusers", ()))
+    if _LISTENER_SECURITY.search(script_of(service)) or (not has_sasl and (has_authorizer or BOOTSTRAP_USER in service.variables)):
         errors.append(
-            f"Service {service.name} uses Redpanda's TLS or SASL options, which KafkaLab cannot read. "
+            f"Service {service.name} uses Redpanda's TLS or SASL options for single listeners, which KafkaLab cannot read. "
             "Use --port and --config instead of --compose."
         )
-    return replace(
-        service,
-        variables=service.variables | {name: value for name, value in variables.items() if value},
-        errors=errors,
-        fields=tuple(name for name in service.fields if name != "command"),
-    )
+    return replace(service, variables=service.variables | {name: value for name, value in variables.items() if value}, errors=errors)
+
+
+def _properties(service: Service, services: Sequence[Service]) -> dict[str, list[str]]:
+    """Return the cluster properties that control SASL. Each value is a list of words."""
+    found: dict[str, str] = {}
+    with suppress(Unreadable, yaml.YAMLError, RecursionError):
+        if isinstance(document := yaml.load(service.files.text(_BOOTSTRAP_FILE), yaml.BaseLoader), dict):
+            for name in document.keys() & SECURITY_PROPERTIES:
+                items = document[name] if isinstance(document[name], list) else [document[name]]
+                found[name] = " ".join(item for item in items if isinstance(item, str))
+    for word in (word for words in service.trace.commands for word in words):
+        if setting := re.fullmatch(r"(?:--set[= ])?(?:redpanda\.)?(\w+)=(.*)", word):
+            found[setting[1]] = setting[2]
+    for call in (call for other in services for call in calls_of(other, "rpk")):
+        match call.operands:
+            case ["cluster" | "redpanda", "config", "set", name, *values]:
+                found[name.removeprefix("redpanda.")] = " ".join(values)
+    return {name: re.findall(r"""[^\s,'"[\]]+""", found[name]) for name in SECURITY_PROPERTIES if name in found}
 
 
 def registry_addresses(service: Service) -> list[str]:
@@ -57,7 +91,10 @@ def registry_addresses(service: Service) -> list[str]:
 
 
 def _values(service: Service, name: str) -> list[str]:
-    return [part for option, value in options_of(service) if option == name for part in value.split(",") if part]
+    # Redpanda's examples put an option and its value into one argument.
+    joined = (word.split()[1:] for words in service.trace.commands for word in words if word.startswith(f"--{name} "))
+    values = [*option_values(service, name), *map("".join, joined)]
+    return [part for value in values for part in value.split(",") if part]
 
 
 def _listener(address: str) -> str:

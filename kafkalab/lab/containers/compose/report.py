@@ -18,9 +18,11 @@ class Report:
 
     used: list[str] = field(default_factory=list)
     ignored: dict[str, list[str]] = field(default_factory=dict)
-    """The names of the ignored services, fields and variables, keyed by category."""
+    """The names of the ignored services, fields and variables, keyed by category. Only what changes the behavior is listed."""
     warnings: dict[str, None] = field(default_factory=dict)
     """Warnings about client-visible differences between this cluster and the original containers, in the order in which they were found."""
+    defaults: list[str] = field(default_factory=list)
+    """The default configs that differ from those of the containers."""
 
     def use(self, subject: str, *details: str) -> None:
         """Report that a part of the Compose file was used. Do nothing if ``details`` is empty."""
@@ -41,6 +43,7 @@ class Report:
         sections = {
             translatable("Used"): self.used,
             translatable("Warnings"): list(self.warnings),
+            translatable("Different defaults"): self.defaults,
             translatable("Ignored"): [_line(category, names) for category, names in self.ignored.items()],
         }
         return {title: lines for title, lines in sections.items() if lines}

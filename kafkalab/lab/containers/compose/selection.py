@@ -4,17 +4,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Final
 
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config.properties import parse_properties
 from kafkalab.engine.common.endpoints import is_loopback, is_wildcard
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.containers.compose.commands import overrides_of, script_of
+from kafkalab.lab.containers.compose.commands import calls_of, overrides_of, script_of
 from kafkalab.lab.containers.compose.document import ComposeError
-from kafkalab.lab.containers.compose.images import Image
+from kafkalab.lab.containers.compose.images import BITNAMI_PREFIX, Image
+from kafkalab.lab.containers.compose.mounts import Unreadable
 from kafkalab.lab.containers.compose.project import Project, Service
 from kafkalab.lab.containers.compose.redpanda import as_kafka, is_redpanda_broker
 from kafkalab.lab.containers.compose.report import Report
+from kafkalab.lab.containers.compose.shell import START_COMMAND
 from kafkalab.lab.containers.variables import setting_name
 from kafkalab.lab.plan.listeners import ADVERTISED, LISTENERS
 from kafkalab.lab.plan.nodes import Role
@@ -43,8 +48,15 @@ _NODE_NAME: Final = re.compile(r"kafka([-_]?(broker|server))?[-_]?\d*", re.IGNOR
 """Matches service names that are typically given to brokers. This fallback recognizes brokers that use custom images, and applies only if
 no other broker is found in the file.
 """
-_START_COMMAND: Final = re.compile(r"docker/(run|launch)|/run\.sh|start-kafka|entrypoint|^start$")
-"""Matches the scripts that start the broker in a Kafka image."""
+_CLIENT_IMAGE: Final = re.compile(r"kafka-ui|akhq|kafdrop|schema-registry|kafka-(connect|rest|exporter)")
+_BITNAMI_CONFIG: Final = "/opt/bitnami/kafka/config"
+_PROPERTIES_FILES: Final = (
+    f"{_BITNAMI_CONFIG}/server.properties",
+    "/mnt/shared/config/server.properties",
+    "/etc/kafka/docker/server.properties",
+    "/opt/kafka/config/server.properties",
+)
+"""The config files that images add their variables to."""
 
 
 @dataclass(frozen=True, eq=False, slots=True)
@@ -55,16 +67,43 @@ class Member:
     variables: dict[str, str]
     """The service's non-empty environment variables, with image-specific aliases converted to the standard names."""
     values: dict[str, str]
-    """The unvalidated values of the service's ``KAFKA_*`` variables and ``--override`` options, keyed by config name."""
+    """The unvalidated values of the service's config file, ``KAFKA_*`` variables and ``--override`` options, keyed by config name."""
+    properties: dict[str, str]
+    """The entries of the mounted ``server.properties``, if there is one."""
+    overrides: dict[str, str]
+    """The configs that take precedence over the variables."""
 
     @classmethod
     def of(cls, service: Service) -> Member:
-        """Create an instance from a service's environment variables."""
+        """Create an instance from a service's environment variables, commands and config file."""
+        given = service.variables | {name: value for name, value in service.trace.exported.items() if value and name.startswith("KAFKA_")}
+        image = Image.parse(service.image)
+        given = {name: value for name, value in given.items() if not image.ignores(name)}
         # Sort the variables from lowest to highest precedence. In Bitnami's image, KAFKA_CFG_X overrides KAFKA_X.
-        names = sorted(service.variables, key=lambda name: (name not in ALIASES, name.startswith("KAFKA_CFG_")))
-        variables = {ALIASES.get(name, name): service.variables[name] for name in names if service.variables[name]}
+        names = sorted(given, key=lambda name: (name not in ALIASES, name.startswith(BITNAMI_PREFIX)))
+        variables = {ALIASES.get(name, name): given[name] for name in names if given[name]}
         values = {setting_name(name): value for name, value in variables.items() if name.startswith("KAFKA_")}
-        return cls(service, variables, values | overrides_of(service))
+        # Bitnami's image copies these directories when it starts. Its older versions use the name conf.
+        for directory in ("/opt/bitnami/kafka/conf", "/bitnami/kafka/config"):
+            service.files.note_copied(f"{directory}/*", _BITNAMI_CONFIG)
+        named = [path for call in calls_of(service, "kafka-server-start") for path in call.words if path.endswith(".properties")]
+        properties = _read_properties(service, named or _PROPERTIES_FILES)
+        is_final = named or service.files.has("/bitnami/kafka/config/server.properties")
+        overrides = (properties if is_final else {}) | overrides_of(service)
+        return cls(service, variables, properties | values | overrides, properties, overrides)
+
+    @property
+    def is_bitnami(self) -> bool:
+        """Whether the image follows Bitnami's conventions."""
+        return self.image.is_bitnami or any(name.startswith(BITNAMI_PREFIX) for name in self.variables)
+
+    def secret(self, name: str) -> str:
+        """Return a variable, or the contents of the file that its ``_FILE`` variant names.
+
+        :raises Unreadable: if that file is not available.
+        """
+        path = self.variables.get(f"{name}_FILE")
+        return self.service.files.text(path).strip() if path else self.variables.get(name, "")
 
     @property
     def image(self) -> Image:
@@ -87,6 +126,15 @@ class Member:
         """The addresses of the node's ZooKeeper servers or KRaft controllers."""
         voters = self.values.get("controller.quorum.voters") or self.values.get("controller.quorum.bootstrap.servers", "")
         return voters if self.declares_kraft else self.values.get("zookeeper.connect", voters)
+
+
+def _read_properties(service: Service, paths: Sequence[str]) -> dict[str, str]:
+    for path in paths:
+        with suppress(Unreadable, ConfigError):
+            entries = parse_properties(service.files.text(path))
+            # Other keys may be the remains of a broken line, which can contain a password.
+            return {key: value.strip() for key, value in entries.items() if re.fullmatch(r"[a-z]+(\.[\w-]+)+|listeners|port", key)}
+    return {}
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,7 +163,8 @@ def select(project: Project, service_name: str | None, report: Report) -> Select
 
     :raises ComposeError: if there is no such cluster.
     """
-    project = replace(project, services=[as_kafka(service) for service in project.services])
+    active = [service for service in project.services if _is_enabled(service, project.profiles)]
+    project = replace(project, services=[as_kafka(service, active) for service in project.services])
     candidates = [Member.of(service) for service in project.services]
     companion = next((member.service for member in candidates if member.service.name == service_name and _is_companion(member)), None)
     broker_name = service_name if companion is None else _broker_of(companion, candidates)
@@ -124,7 +173,6 @@ def select(project: Project, service_name: str | None, report: Report) -> Select
     first = _first_broker(project, nodes, broker_name)
     profiles = project.profiles | (set() if _is_enabled(first.service, project.profiles) else set(first.service.profiles[:1]))
     enabled = [service for service in project.services if service in (first.service, companion) or _is_enabled(service, profiles)]
-    report.ignore(translatable("Services that are not enabled"), *(service.name for service in project.services if service not in enabled))
     nodes = [node for node in nodes if node.service in enabled]
     peers = _peers(first, enabled)
     members = [node for node in nodes if node is first or _peers(node, enabled) & peers]
@@ -205,14 +253,21 @@ def _is_node(member: Member) -> bool:
     service, script = member.service, script_of(member.service).strip()
     if member.image.is_redpanda:
         return is_redpanda_broker(service)
-    if "kafka-server-start" in script or (member.image.has_broker and _START_COMMAND.search(script)):
+    tools = {call.tool for call in calls_of(service)}
+    if "kafka-server-start" in tools or "kafka-server-start" in script or (member.image.has_broker and START_COMMAND.search(script)):
         return True
     if _is_zookeeper(service):
         return False
     is_configured = any(member.values.get(key, "ignored") != "ignored" for key in _NODE_KEYS)
     if member.image.has_broker:
-        runs_tool = re.search(r"kafka-(topics|console|configs|acls|storage)|connect-(distributed|standalone)|mirror-maker", script)
+        if any(START_COMMAND.search(words[0]) for words in service.trace.commands):
+            return True
+        runs_tool = tools - {"kafka-storage"} or re.search(
+            r"kafka-(topics|console|configs|acls|storage)|connect-(distributed|standalone)|mirror-maker", script
+        )
         return not script or (is_configured and not runs_tool) or bool(service.ports and (is_configured or member.quorum))
+    if _CLIENT_IMAGE.search(member.image.name):
+        return False
     is_named_as_node = re.search(r"(kafka|broker|controller|kraft|node|server)([-_.]?\d+|[-_][a-z])?$", service.name.lower())
     return bool(is_configured and (is_named_as_node or member.quorum) and (is_named_as_node or "env_file" not in service.fields))
 

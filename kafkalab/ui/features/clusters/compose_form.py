@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from PySide6.QtGui import QFont, QTextBlockFormat, QTextCharFormat, QTextCursor
-from PySide6.QtWidgets import QTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QTextEdit, QWidget
 
 from kafkalab.ui.bridge.jobs import Jobs
 from kafkalab.ui.bridge.saved_clusters import SavedCluster, Switcher
@@ -24,8 +24,22 @@ class ComposeForm(FormDialog):
         self.report.setAccessibleName(tr("Report"))
         self.report.setMinimumHeight(340)
         self.body.addWidget(self.report)
-        self.check()
-        jobs.start(lambda _: switcher.read_compose(path), owner=self, on_result=self._show_report, on_error=self._show_error)
+        self.kafka_defaults = QCheckBox(tr("Use the containers' default configs"))
+        self.body.addWidget(self.kafka_defaults)
+
+        def read_file() -> None:
+            is_checked, self._entry = self.kafka_defaults.isChecked(), None
+            self.kafka_defaults.setEnabled(False)
+            self.check()
+            jobs.start(
+                lambda _: switcher.read_compose(path, kafka_defaults=is_checked),
+                owner=self,
+                on_result=self._show_report,
+                on_error=self._show_error,
+            )
+
+        self.kafka_defaults.toggled.connect(read_file)
+        read_file()
 
     def read(self) -> SavedCluster:
         if self._entry is None:
@@ -37,6 +51,8 @@ class ComposeForm(FormDialog):
 
     def _show_report(self, result: tuple[SavedCluster, dict[str, list[str]]]) -> None:
         self._entry, sections = result
+        self.kafka_defaults.setEnabled(True)
+        self.report.clear()
         heading, item, bold = QTextBlockFormat(), QTextBlockFormat(), QTextCharFormat()
         heading.setTopMargin(12)
         item.setTopMargin(4)

@@ -36,12 +36,16 @@ def test_a_compose_file_is_previewed_and_started(qtbot: QtBot, tmp_path: Path) -
         assert not form.submit_button.isEnabled()
         form.reject()
 
-        variables = "[KAFKA_CFG_NODE_ID=0, KAFKA_CREATE_TOPICS=orders]"
+        variables = "[KAFKA_CFG_NODE_ID=0, KAFKA_CREATE_TOPICS=orders, KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092]"
         path.write_text(f"{path.read_text()}kafka: {{image: bitnami/kafka, ports: ['{port}:9092'], environment: {variables}}}")
         user.dialog(StartPage).open_compose_file(path)
         form = user.dialog(ComposeForm)
         yield form.submit_button.isEnabled
         assert f"port {port}" in form.report.toPlainText() and "<b>db" in form.report.toPlainText()
+        assert "3000" in form.report.toPlainText()
+        form.kafka_defaults.click()
+        yield form.submit_button.isEnabled
+        assert "3000" not in form.report.toPlainText()
         form.submit_button.click()
         yield user.sees("shop")
         yield lambda: "orders" in user.session.cluster.topics

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
+from syrupy.assertion import SnapshotAssertion
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.lab.containers.compose.cluster import ComposeCluster, read_compose
@@ -61,7 +62,8 @@ def planned(given: ClusterOptions | None = None, service: str | None = None, **s
         (broker({"published": 7000, "target": 9092}), {"PLAINTEXT": 7000}),
         (broker("9092:9092", advertised_listeners=TWO_LISTENERS), {"OUT": 9092}),
         (broker("9092:9092", "29092:29092", advertised_listeners=TWO_LISTENERS), {"OUT": 9092, "IN": 29092}),
-        (broker("7000:9094", cfg_listeners="A://:9092,B://:9094,CONTROLLER://:9093,"), {"B": 7000}),
+        ({**broker("7000:9094", cfg_listeners="A://:9092,B://:9094,CONTROLLER://:9093,"), "image": "bitnami/kafka"}, {"B": 7000}),
+        (broker("7000:9092", cfg_listeners="B://:9094"), {"PLAINTEXT": 7000}),
         (broker("7000:9092", advertised_host_name="docker.invalid", advertised_port=7000), {"PLAINTEXT": 7000}),
         (broker("7000:9094", listeners="A://:9094", advertised_listeners="A://_{HOSTNAME_COMMAND}:_{PORT_COMMAND}"), {"A": 7000}),
         (broker(advertised_listeners="A://${UNSET}:${UNSET}"), {"A": 9092}),
@@ -162,6 +164,19 @@ def test_topics_are_read_from_variables_and_commands_that_never_run() -> None:
     assert list(Path().iterdir()) == [FILE]
 
 
+@pytest.mark.parametrize(
+    "command",
+    [
+        "sh -c 'echo Creating kafka-topics --create --topic a'",
+        "sh -c 'OUTPUT=$$(kafka-topics --create \\ --topic a 2>&1)'",
+        "# Don't wait\nkafka-topics --create\n  --topic a",
+        ["kafka-topics", "--create", "--topic=a"],
+    ],
+)
+def test_topic_commands_are_found_in_any_layout(command: object) -> None:
+    assert planned(kafka=broker(), init={"image": "apache/kafka", "command": command}).options.topics == (NewTopic("a"),)
+
+
 def test_listeners_that_need_files_or_hosts_stay_closed() -> None:
     service = broker(
         "7000-7002:7000-7002",
@@ -177,6 +192,55 @@ def test_listeners_that_need_files_or_hosts_stay_closed() -> None:
     assert str(report.warnings).count("cannot be opened") == 2 and "hunter2" not in str(report.sections())
     options = planned(ClusterOptions(config={"ssl.keystore.location": "mine.jks"}), kafka=service).options
     assert options.nodes[0].ports == {"PLAINTEXT": 7000, "SSL": 7001}
+
+
+@pytest.mark.parametrize(("image", "offsets"), [("confluentinc/cp-kafka", "3"), ("bitnami/kafka", "1")])
+def test_defaults_that_differ_are_reported_or_replaced(image: str, offsets: str, snapshot: SnapshotAssertion) -> None:
+    common = {"zookeeper_connect": "z:2181", "transaction_state_log_min_isr": 2, "heap_opts": "-Xmx1g", "num_io_threads": 1}
+    services = {f"k{n}": {**broker(broker_id=n, **common), "image": image, "restart": "always"} for n in (1, 2)}
+    options, report = planned(ClusterOptions(port=0), z={"image": "zookeeper"}, **services)
+    assert report.defaults == snapshot and not report.ignored and "default.replication.factor" not in options.config
+    options, report = read_compose(
+        [FILE], ClusterOptions(config={"zookeeper.session.timeout.ms": "7000"}), environment={}, kafka_defaults=True
+    )
+    keys = (
+        "default.replication.factor",
+        "offsets.topic.replication.factor",
+        "transaction.state.log.min.isr",
+        "zookeeper.session.timeout.ms",
+    )
+    assert [options.config[key] for key in keys] == ["1", offsets, "2", "7000"] and not report.defaults
+
+
+@pytest.mark.parametrize(
+    ("image", "variable", "applies"),
+    [
+        ("confluentinc/cp-kafka", "cfg_super_users", False),
+        ("apache/kafka", "cfg_super_users", False),
+        ("bitnamilegacy/kafka", "cfg_super_users", True),
+        ("bitnamilegacy/kafka", "super_users", False),
+        ("ours/kafka", "cfg_super_users", True),
+    ],
+)
+def test_a_variable_applies_only_if_the_image_reads_it(image: str, variable: str, applies: bool) -> None:
+    options, report = planned(kafka={**broker(**{variable: "User:a"}), "image": image})
+    assert ("super.users" in options.config) == applies == (not report.warnings)
+
+
+@pytest.mark.parametrize(("own", "expected"), [(None, "0.0.0.0"), ("127.0.0.1", "127.0.0.1")])
+def test_the_host_applies_to_the_registry(own: str | None, expected: str) -> None:
+    given = ClusterOptions(host="0.0.0.0", schema_registry_host=own)
+    assert planned(given, kafka=broker(), registry={"image": "bitnami/schema-registry"}).options.schema_registry_host == expected
+
+
+def test_a_mounted_server_properties_is_read() -> None:
+    Path("node.properties").write_text("node.id=4\nlisteners=A://:7000\nnum.partitions=5\nhunter2\n", encoding="utf-8")
+    service = {**broker("7001:7000", num_partitions=2), "volumes": ["./node.properties:/mnt/shared/config/server.properties"]}
+    options, report = planned(kafka=service)
+    assert (options.nodes, options.config["num.partitions"]) == ((NodeOptions(4, BOTH, {"A": 7001}),), "2")
+    assert not report.warnings and not report.ignored
+    options, _ = planned(kafka={**service, "command": "kafka-server-start.sh /mnt/shared/config/server.properties"})
+    assert options.config["num.partitions"] == "5"
 
 
 def test_the_users_options_take_precedence() -> None:
@@ -247,7 +311,7 @@ def test_problems_of_other_services_do_not_matter() -> None:
     [
         ({}, "defines no services"),
         ({"db": {"image": "postgres"}}, r"no Kafka broker.*\(db\)"),
-        ({"kafka": redpanda("redpanda start --set redpanda.enable_sasl=true")}, "Redpanda's TLS or SASL"),
+        ({"kafka": redpanda("redpanda start --set redpanda.kafka_api_tls=x")}, "Redpanda's TLS or SASL"),
         ({"k": broker(num_partitions="many")}, "Service k, KAFKA_NUM_PARTITIONS: Invalid value many"),
         ({"k": broker(num_partitions="${N:?how many}")}, "N is required but not set. how many"),
         ({"k": broker("70000:9092")}, "not a valid port mapping"),
@@ -275,10 +339,7 @@ def test_redpanda_seeds_form_one_cluster_with_a_registry() -> None:
     )
     assert {node.node_id: node.ports for node in options.nodes} == {0: {"PLAINTEXT": 7000}, 5: {"PLAINTEXT": 7001}}
     assert (options.schema_registry_port, options.kafka_version) == (7082, None)
-    warnings = " ".join(report.warnings)
-    assert (
-        "KafkaLab replaces Redpanda with a Kafka broker for service a" in warnings and "not run the container command for setup" in warnings
-    )
+    assert options.topics == (NewTopic("orders"),) and len(report.warnings) == 2
 
 
 def test_apicurio_is_the_registry_unless_there_is_another() -> None:
