@@ -98,9 +98,12 @@ class ScramClient:
 class ScramServer:
     """Verifies a client proof against a stored credential. Verification computes only three hashes, regardless of the credential's
     iteration count.
+
+    :param allows_nonce_prefix: accept a final nonce with extra text in front, as Kafka 3 does. librdkafka before 2.6.1 sends such a nonce.
     """
 
-    def __init__(self, mechanism: str, find_account: FindAccount, nonce: str) -> None:
+    def __init__(self, mechanism: str, find_account: FindAccount, nonce: str, *, allows_nonce_prefix: bool = False) -> None:
+        self._allows_nonce_prefix = allows_nonce_prefix
         self._mechanism = mechanism
         self._find_account = find_account
         self._nonce = nonce
@@ -124,7 +127,7 @@ class ScramServer:
 
     def _verify(self, account: Account, final: re.Match[str]) -> SaslStep:
         credential, principal, expires_ms = account
-        if final["nonce"] != self._nonce:
+        if final["nonce"] != self._nonce and not (self._allows_nonce_prefix and final["nonce"].endswith(self._nonce)):
             hint = " Old versions of librdkafka do this, and Kafka 4 rejects them. Upgrade the client."
             detail = "The client has changed the SCRAM nonce." + (hint if final["nonce"].endswith(self._nonce) else "")
             raise HandshakeError(Reason.SASL_FAILED, detail, user=principal.name)

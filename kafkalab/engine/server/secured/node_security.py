@@ -12,7 +12,9 @@ from typing import Final
 from kafkalab.engine.broker.sasl_gate import EnabledMechanism
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.endpoints import Endpoint
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.metadata.image import CONFIG_BROKER, MetadataDelta, MetadataImage
+from kafkalab.engine.protocol.releases import release_named
 from kafkalab.engine.security.accounts import Accounts
 from kafkalab.engine.security.failure_log import FailureLog
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of
@@ -98,7 +100,11 @@ class NodeSecurity:
 
             return partial(OAuthBearerServer, await token_validator(context, settings.name, settings.resolved(mechanism), options))
         accounts = Accounts(context.image, context.config, self._clock, options if is_of_nodes else {}, secrets.token_bytes(RANDOM_BYTES))
-        return lambda: ScramServer(mechanism, accounts.find, secrets.token_hex(RANDOM_BYTES))
+        version = context.spec.kafka_version
+        is_before_4 = context.spec.mode is not MetadataMode.KRAFT or (
+            version is not None and release_named(version).name.startswith(("2.", "3."))
+        )
+        return lambda: ScramServer(mechanism, accounts.find, secrets.token_hex(RANDOM_BYTES), allows_nonce_prefix=is_before_4)
 
     async def _login(self, settings: ListenerSettings, mechanism: str) -> NodeLogin:
         options, source = settings.login_options(mechanism)
