@@ -60,6 +60,15 @@ class ContainerFiles:
         """Whether a mount covers a path. The file need not be available."""
         return any(self._sources(path))
 
+    def files_in(self, directory: str) -> list[str]:
+        """Return the paths of the available files in a directory."""
+        names = {posixpath.basename(target) for target, _ in self._mounts if posixpath.dirname(target) == directory}
+        for source in self._sources(directory):
+            if isinstance(source, Path) and (real := resolved_inside(source, self._root)) is not None:
+                with suppress(OSError):
+                    names.update(os.listdir(real)[:MOUNTS_MAX])
+        return list(filter(self.has, (f"{directory}/{name}" for name in sorted(names))))
+
     def local_path(self, path: str) -> Path:
         """Return the path of a file on this machine.
 

@@ -81,7 +81,10 @@ def _with_block_ends(statements: list[Statement]) -> list[Statement]:
 
 
 def split_command(text: str) -> list[str]:
-    """Split a ``command`` or ``entrypoint`` string into arguments, as Compose does. A script with a comment or an unclosed quote is kept whole."""
+    """Split a ``command`` or ``entrypoint`` string into arguments, as Compose does.
+
+    A script with a comment or an unclosed quote is kept whole.
+    """
     words: list[list[str]] = [[]]
     for piece in _COMPOSE_PIECE.finditer(text):
         if piece[5] or (piece[4] == "#" and "\n" in text):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -23,6 +24,7 @@ from kafkalab.client.errors import ClientError
 from kafkalab.client.security import ClientSecurity
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.security.jaas import LoginModule, module_of, parse_jaas
+from kafkalab.engine.security.scram import ScramClient
 from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import to_pem
 from kafkalab.lab.containers.compose.cluster import read_compose
@@ -221,6 +223,12 @@ def test_scram_users_are_read_from_commands(script: str, is_inline: bool) -> Non
     assert users_of(options.access) == {("ann", "sha512"): True} and not report.warnings and not list(Path().rglob("ran"))
 
 
+@pytest.mark.parametrize("volume", ["./keys:/docker-entrypoint-initdb.d", "./keys/init.sh:/docker-entrypoint-initdb.d/a.sh"])
+def test_bitnamis_init_scripts_are_read(volume: str) -> None:
+    write("keys/init.sh", f"kafka-configs.sh --alter --user ann --add-config SCRAM-SHA-256=[password={SECRET}]")
+    assert users_of(access_of(kafka={"image": "bitnami/kafka", "volumes": [volume]})) == {("ann", "sha256"): True}
+
+
 def test_acls_are_read_from_commands() -> None:
     script = """kafka-acls --add --allow-principal User:a --consumer --topic t --group g --resource-pattern-type prefixed
     kafka-acls --add --deny-principal User:CN=b,O=c --deny-host 192.0.2.1 --operation DescribeConfigs --cluster
@@ -344,6 +352,24 @@ def test_bitnami_conventions() -> None:
     options = planned(kafka=secured("SSL", certificate_password=SECRET) | bitnami).options
     assert options.config["ssl.client.auth"] == "required" and options.access.config["ssl.keystore.location"].endswith("kafka.keystore.jks")
     assert parse_jaas(access_of(kafka=secured("SASL_PLAINTEXT") | bitnami).config[JAAS_KEY]).options == {"user_user": "bitnami"}
+
+
+@pytest.mark.expects_warnings
+@pytest.mark.parametrize(("tag", "is_accepted"), [("3.9", True), ("4.0", False)])
+def test_the_scram_nonce_of_old_librdkafka_follows_the_image(tag: str, is_accepted: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    class RepeatingOffer:
+        """Makes the client repeat its own nonce in front of the server's."""
+
+        def __init__(self, offer: re.Match[str], nonce: str) -> None:
+            self._parts = {0: offer[0], **offer.groupdict(), "nonce": nonce + offer["nonce"]}
+
+        def __getitem__(self, name: object) -> str:
+            return self._parts[name]
+
+    final = ScramClient._client_final_message
+    monkeypatch.setattr(ScramClient, "_client_final_message", lambda self, offer: final(self, RepeatingOffer(offer, self._nonce)))
+    with started(kafka=secured("SASL_PLAINTEXT") | {"image": f"bitnami/kafka:{tag}"}) as host:
+        assert connects(host.bootstrap_servers, "SASL_PLAINTEXT", login("user", "SCRAM-SHA-256", "bitnami")) == is_accepted
 
 
 def test_a_saved_cluster_reads_its_secrets_again(tmp_path: Path) -> None:
