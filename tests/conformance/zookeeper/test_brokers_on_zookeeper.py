@@ -146,6 +146,7 @@ def test_a_rule_hits_clients_at_the_controller(lab: Lab) -> None:
         wait_for(lambda: "auto" in lab.describe().topics, "the automatic creation")
 
 
+@pytest.mark.usefixtures("restored_clusters")
 def test_moves_and_deletions_remove_logs_and_show_in_the_requests(lab: Lab) -> None:
     lab.capture(nodes=True)
     lab.create_topic("moved", 1, 1)

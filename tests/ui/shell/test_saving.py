@@ -17,8 +17,14 @@ from kafkalab.ui.widgets.saving import ask_path
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
 
-def test_an_added_suffix_does_not_replace_a_file_without_a_question(qtbot: QtBot, tmp_path: Path) -> None:
-    qtbot.addWidget(parent := QWidget())
+@pytest.fixture
+def parent(qtbot: QtBot) -> QWidget:
+    """A fixture outlives the dialog. If the dialog's callback held the last reference, the parent would be destroyed by its own child."""
+    qtbot.addWidget(widget := QWidget())
+    return widget
+
+
+def test_an_added_suffix_does_not_replace_a_file_without_a_question(parent: QWidget, tmp_path: Path) -> None:
     chosen: list[Path] = []
     (tmp_path / "mine.json").write_text("mine")
     ask_path(parent, "table.csv", TABLE_FILTERS, chosen.append)

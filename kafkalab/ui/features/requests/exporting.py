@@ -35,7 +35,6 @@ def export_requests(context: WindowContext, rows: list[Row]) -> None:
             text=tr("Saving {path}").format(path=path),
             on_result=lambda _: context.tell(trn("Saved {n} row to {path}", "Saved {n} rows to {path}", len(rows), path=path)),
             on_error=lambda error: context.tell(write_failure(path, error) if isinstance(error, OSError) else reason_of(error), error=True),
-            on_end=give_way.deleteLater,
         )
 
     # If the file name has no extension, the extension of the selected file type is added.

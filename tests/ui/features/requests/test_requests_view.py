@@ -36,7 +36,7 @@ from tests.support.window.live_window import LiveWindow, live
 from tests.support.window.shown_texts import painted_texts
 
 __all__ = ["live"]
-pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.usefixtures("restored_clusters")]
 LEFT = Qt.MouseButton.LeftButton
 
 
@@ -54,7 +54,6 @@ def window_lab() -> Iterator[Lab]:
 
 @pytest.fixture
 def view(live: LiveWindow) -> RequestsView:
-    live.lab.capture()
     live.lab.clear_requests()
     click_in_sidebar(live.window, Link.place(REQUESTS))
     shown = live.context.content(REQUESTS)
