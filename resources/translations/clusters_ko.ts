@@ -121,6 +121,10 @@
       <source>Report</source>
       <translation>보고서</translation>
     </message>
+    <message>
+      <source>Use the containers' default configs</source>
+      <translation>컨테이너의 기본 설정 사용</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/clusters/folder_in_use.py</name>

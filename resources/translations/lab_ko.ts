@@ -31,8 +31,16 @@
       <translation>kafka_version은 "3.9"처럼 문자열로 지정하세요. 숫자로는 3.10이 3.1과 같습니다.</translation>
     </message>
     <message>
+      <source>The arguments compose_service, compose_root and kafka_defaults need compose.</source>
+      <translation>compose_service, compose_root, kafka_defaults 인수를 사용하려면 compose가 필요합니다.</translation>
+    </message>
+    <message>
       <source>the script</source>
       <translation>스크립트</translation>
+    </message>
+    <message>
+      <source>The Compose file defines the listeners. Remove the argument secure.</source>
+      <translation>리스너는 Compose 파일에서 정의합니다. secure 인수를 제거하세요.</translation>
     </message>
   </context>
   <context>
@@ -1067,10 +1075,37 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/lab/containers/compose/access.py</name>
+    <message>
+      <source>Skipped the commands that create ACLs, because the brokers have no authorizer.</source>
+      <translation>브로커에 권한 부여자가 없어 ACL을 생성하는 명령을 건너뛰었습니다.</translation>
+    </message>
+    <message>
+      <source>SCRAM users</source>
+      <translation>SCRAM 사용자</translation>
+    </message>
+    <message>
+      <source>ACLs</source>
+      <translation>ACL 목록</translation>
+    </message>
+    <message>
+      <source>The Compose file creates no SCRAM users. Create them with kafka-configs once the cluster is ready.</source>
+      <translation>Compose 파일이 SCRAM 사용자를 생성하지 않습니다. 클러스터가 준비되면 kafka-configs로 생성하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/lab/containers/compose/cluster.py</name>
+    <message>
+      <source>Mounted files</source>
+      <translation>마운트된 파일</translation>
+    </message>
     <message>
       <source>Published ports</source>
       <translation>게시된 포트</translation>
+    </message>
+    <message>
+      <source>This cluster reads its keys and users from {path}, which failed. {reason}</source>
+      <translation>이 클러스터는 {path}에서 키와 사용자를 읽는데, 읽기에 실패했습니다. {reason}</translation>
     </message>
     <message>
       <source>The internal topic {topic} cannot be created: {cause}. Use --config to lower the replication factor.</source>
@@ -1089,16 +1124,12 @@
       <translation>ZooKeeper 및 레지스트리 변수</translation>
     </message>
     <message>
-      <source>KafkaLab replaces Redpanda with a Kafka broker for service {service}. Only the service's addresses and node ID are used.</source>
-      <translation>{service}의 Redpanda를 Kafka 브로커로 대체합니다. 주소와 노드 ID만 사용합니다.</translation>
+      <source>KafkaLab replaces Redpanda with a Kafka broker for service {service}. Only its addresses, node ID and SASL properties are used.</source>
+      <translation>KafkaLab은 {service} 서비스의 Redpanda를 Kafka 브로커로 대체합니다. 주소, 노드 ID, SASL 속성만 사용됩니다.</translation>
     </message>
     <message>
       <source>The override file {path} was not applied. To include it, pass its directory to --compose.</source>
       <translation>{path} 파일은 적용되지 않습니다. 적용하려면 --compose에 해당 디렉터리를 지정하세요.</translation>
-    </message>
-    <message>
-      <source>Container options</source>
-      <translation>컨테이너 옵션</translation>
     </message>
     <message>
       <source>Service {service} has an unknown field {field}. Did you mean {suggestion}?</source>
@@ -1131,10 +1162,6 @@
     <message>
       <source>schema registry</source>
       <translation>스키마 레지스트리</translation>
-    </message>
-    <message>
-      <source>Configs for unused listeners</source>
-      <translation>열지 않는 리스너의 설정</translation>
     </message>
     <message>
       <source>Configs</source>
@@ -1173,10 +1200,6 @@
       <translation>Kafka 버전</translation>
     </message>
     <message>
-      <source>KafkaLab does not run the container command for {service}. If that command creates topics, create them with --topic instead.</source>
-      <translation>{service} 서비스의 명령은 실행하지 않습니다. 토픽을 생성하는 명령이라면 --topic으로 추가하세요.</translation>
-    </message>
-    <message>
       <source>The topic definition depends on a shell variable. Create the topic with --topic instead.</source>
       <translation>셸 변수에 의존합니다. --topic으로 추가하세요.</translation>
     </message>
@@ -1196,8 +1219,16 @@
   <context>
     <name>kafkalab/lab/containers/compose/configs.py</name>
     <message>
-      <source>Container-only variables</source>
-      <translation>컨테이너에만 필요한 변수</translation>
+      <source>Listener {listener} does not offer {mechanism}. {reason}</source>
+      <translation>{listener} 리스너는 {mechanism} 메커니즘을 제공하지 않습니다. {reason}</translation>
+    </message>
+    <message>
+      <source>Listener {listener} cannot be opened. {reason}</source>
+      <translation>{listener} 리스너를 열 수 없습니다. {reason}</translation>
+    </message>
+    <message>
+      <source>The image of service {service} does not read these variables, so KafkaLab ignores them too: {names}.</source>
+      <translation>{service} 서비스의 이미지가 다음 변수를 읽지 않으므로 KafkaLab도 무시합니다: {names}.</translation>
     </message>
     <message>
       <source>Overridden on the command line</source>
@@ -1225,6 +1256,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/lab/containers/compose/defaults.py</name>
+    <message>
+      <source>Kafka's defaults</source>
+      <translation>Kafka 기본값</translation>
+    </message>
+    <message>
+      <source>{key}: {ours} instead of {theirs}</source>
+      <translation>{key}: {theirs} 대신 {ours}</translation>
+    </message>
+    <message>
+      <source>To use the containers' values, add --kafka-defaults.</source>
+      <translation>컨테이너의 값을 사용하려면 --kafka-defaults를 추가하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/lab/containers/compose/listeners.py</name>
     <message>
       <source>Listeners that only containers can reach</source>
@@ -1235,12 +1281,27 @@
       <translation>다른 리스너가 {port} 포트를 사용하므로 {service} 서비스의 {listener} 리스너는 빈 포트를 사용합니다.</translation>
     </message>
     <message>
-      <source>Listener {listener} cannot be opened because it depends on files or hosts that are only available in the containers. Set {keys} and any passwords with --config.</source>
-      <translation>KafkaLab은 컨테이너의 파일이나 호스트를 사용하지 않으므로 {listener} 리스너를 열 수 없습니다. {keys} 설정과 비밀번호를 --config로 지정하세요.</translation>
+      <source>The TLS listeners advertise localhost instead of {hosts}. If their certificates do not name localhost, map those names to 127.0.0.1 in your hosts file.</source>
+      <translation>TLS 리스너가 {hosts} 대신 localhost를 알립니다. 인증서에 localhost가 없으면 hosts 파일에서 해당 이름을 127.0.0.1에 매핑하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/compose/mounts.py</name>
+    <message>
+      <source>{path} is created or changed by a command in the container.</source>
+      <translation>{path} 파일은 컨테이너의 명령이 생성하거나 변경합니다.</translation>
     </message>
     <message>
-      <source>Listener {listener} cannot be opened because KafkaLab cannot read the JAAS file inside the container. To use a local file, set KAFKA_OPTS=-Djava.security.auth.login.config=FILE in your shell.</source>
-      <translation>JAAS 파일이 컨테이너 안에 있어 {listener} 리스너를 열 수 없습니다. 로컬 파일을 사용하려면 셸에서 KAFKA_OPTS=-Djava.security.auth.login.config=FILE을 설정하세요.</translation>
+      <source>{path} is mounted from outside the project directory {root}. To allow that, use --compose-root.</source>
+      <translation>{path} 파일은 프로젝트 디렉터리 {root} 외부에서 마운트됩니다. 허용하려면 --compose-root를 사용하세요.</translation>
+    </message>
+    <message>
+      <source>{path} does not exist. If the project generates it, do that first.</source>
+      <translation>{path} 파일이 없습니다. 프로젝트가 생성하는 파일이라면 먼저 생성하세요.</translation>
+    </message>
+    <message>
+      <source>{path} is not mounted from this machine.</source>
+      <translation>{path} 파일은 이 컴퓨터에서 마운트되지 않습니다.</translation>
     </message>
   </context>
   <context>
@@ -1265,16 +1326,43 @@
       <translation>경고</translation>
     </message>
     <message>
+      <source>Different defaults</source>
+      <translation>다른 기본값</translation>
+    </message>
+    <message>
       <source>Ignored</source>
       <translation>무시한 항목</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lab/containers/compose/selection.py</name>
+    <name>kafkalab/lab/containers/compose/sasl.py</name>
     <message>
-      <source>Services that are not enabled</source>
-      <translation>활성화되지 않은 서비스</translation>
+      <source>No JAAS file or config defines its users.</source>
+      <translation>사용자를 정의하는 JAAS 파일이나 설정이 없습니다.</translation>
     </message>
+    <message>
+      <source>The JAAS file cannot be read. {reason}</source>
+      <translation>JAAS 파일을 읽을 수 없습니다. {reason}</translation>
+    </message>
+    <message>
+      <source>KafkaLab does not support {mechanism}.</source>
+      <translation>KafkaLab은 {mechanism} 메커니즘을 지원하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>It depends on files or hosts that are only available in the containers. Set {keys} with --config.</source>
+      <translation>컨테이너에서만 사용할 수 있는 파일이나 호스트가 필요합니다. --config로 {keys} 값을 설정하세요.</translation>
+    </message>
+    <message>
+      <source>KafkaLab cannot run the Java class {name}.</source>
+      <translation>KafkaLab은 Java 클래스를 실행할 수 없습니다: {name}.</translation>
+    </message>
+    <message>
+      <source>KafkaLab cannot run the login module in {key}.</source>
+      <translation>KafkaLab은 {key}의 로그인 모듈을 실행할 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/compose/selection.py</name>
     <message>
       <source>These services are not started because they belong to another Kafka cluster: {names}. To run that cluster, pass one of these names to --compose-service.</source>
       <translation>다음 서비스는 다른 Kafka 클러스터에 속하므로 시작하지 않습니다: {names}. --compose-service로 선택할 수 있습니다.</translation>
@@ -1282,6 +1370,40 @@
     <message>
       <source>KafkaLab runs only one schema registry, so these services are not started: {names}. Use --compose-service to choose which one runs.</source>
       <translation>KafkaLab은 스키마 레지스트리를 하나만 실행하므로 다음 서비스는 시작하지 않습니다: {names}. --compose-service로 선택할 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/compose/setup_commands.py</name>
+    <message>
+      <source>It depends on a shell variable or a command whose value is known only in the container.</source>
+      <translation>컨테이너에서만 값을 알 수 있는 셸 변수나 명령을 사용합니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab only creates topics, SCRAM users and ACLs. Run the command yourself once the cluster is ready.</source>
+      <translation>KafkaLab은 토픽, SCRAM 사용자, ACL만 생성합니다. 클러스터가 준비되면 명령을 직접 실행하세요.</translation>
+    </message>
+    <message>
+      <source>Its arguments are invalid.</source>
+      <translation>인수가 올바르지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The file declares too many topics, users or ACLs.</source>
+      <translation>파일에 선언된 토픽, 사용자 또는 ACL이 너무 많습니다.</translation>
+    </message>
+    <message>
+      <source>Skipped a {tool} command of service {service}. {reason}</source>
+      <translation>{service} 서비스의 {tool} 명령을 건너뛰었습니다. {reason}</translation>
+    </message>
+    <message>
+      <source>KafkaLab does not run the container command for {service}. If it creates topics, users or ACLs, create them yourself.</source>
+      <translation>KafkaLab은 {service}의 컨테이너 명령을 실행하지 않습니다. 이 명령이 토픽, 사용자 또는 ACL을 생성한다면 직접 생성하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/compose/tls.py</name>
+    <message>
+      <source>It depends on files or hosts that are only available in the containers. Set {keys} with --config.</source>
+      <translation>컨테이너에서만 사용할 수 있는 파일이나 호스트가 필요합니다. --config로 {keys} 값을 설정하세요.</translation>
     </message>
   </context>
   <context>
@@ -2655,6 +2777,10 @@
   </context>
   <context>
     <name>kafkalab/lab/secure/users.py</name>
+    <message>
+      <source>Creating the ACLs</source>
+      <translation>ACL 생성</translation>
+    </message>
     <message>
       <source>Creating the users</source>
       <translation>사용자 생성</translation>
