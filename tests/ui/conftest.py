@@ -29,6 +29,13 @@ def _closed_widgets_are_deleted(qapp: QApplication) -> Iterator[None]:
     gc.collect()
 
 
+@pytest.fixture(autouse=True, scope="module")
+def _theme_is_light(qapp: QApplication) -> None:
+    """Start each module in the same theme. Doing so for each test would be slow, because a theme change restyles every widget."""
+    if qapp.property("theme") != LIGHT.name:
+        apply_theme(qapp, LIGHT)
+
+
 @pytest.fixture(autouse=True)
 def _pointer_is_in_the_corner(qapp: QApplication) -> None:
     """Reset the pointer position. A page's layout is frozen while the pointer is over the page, so a position left over from an earlier
@@ -39,9 +46,7 @@ def _pointer_is_in_the_corner(qapp: QApplication) -> None:
 
 @pytest.fixture(autouse=True)
 def _application_is_left_unchanged(request: pytest.FixtureRequest, qapp: QApplication) -> Iterator[None]:
-    """Start each test in the light theme, and fail a test that leaves a window open, shares one, or leaves the application changed."""
-    if qapp.property("theme") != LIGHT.name:
-        apply_theme(qapp, LIGHT)
+    """Fail a test that leaves a window open, shares one, or leaves the application changed."""
     yield
     windows = [widget for widget in qapp.topLevelWidgets() if widget.isVisible()]
     left = [f"an open {type(window).__name__}" for window in windows]
