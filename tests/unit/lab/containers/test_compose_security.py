@@ -31,7 +31,8 @@ from kafkalab.lab.containers.compose.cluster import read_compose
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.host import LocalCluster
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.access import AccessSetup
+from kafkalab.lab.plan.access import AccessSetup, ComposeSource
+from kafkalab.lab.saved.entry import from_json
 from kafkalab.lab.saved.library import Library
 from tests.support.waiting import WAIT_S
 from tests.unit.cli.test_env_file import running
@@ -385,3 +386,14 @@ def test_a_saved_cluster_reads_its_secrets_again(tmp_path: Path) -> None:
     Path("keys/jaas.conf").unlink()
     with pytest.raises(HostError, match=r"jaas\.conf does not exist"):
         LocalCluster(saved)
+
+
+def test_a_saved_file_with_a_compose_source_opens(tmp_path: Path) -> None:
+    content = """{"version": 1, "options": {
+        "data_dir": "DIRECTORY",
+        "nodes": [{"node_id": 1, "roles": ["broker", "controller"], "advertised_hosts": {"SSL": "kafka"}}],
+        "compose_source": {"paths": ["/shop/docker/compose.yaml"], "service": "kafka", "env_files": ["/shop/.env"], "root": "/shop"}
+    }}"""
+    options = from_json("shop", content.replace("DIRECTORY", tmp_path.as_posix()).encode()).options
+    assert options.compose_source == ComposeSource(("/shop/docker/compose.yaml",), "kafka", ("/shop/.env",), "/shop")
+    assert options.nodes[0].advertised_hosts == {"SSL": "kafka"}
