@@ -12,10 +12,12 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
+from cryptography.x509.oid import PublicKeyAlgorithmOID
+
 from kafkalab.engine.common.config.definition import ConfigError
 from kafkalab.engine.tls.anchors import without_expiry
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
-from kafkalab.engine.tls.stores import STRONG_KEYS, read_key, read_trusted, trust_warnings
+from kafkalab.engine.tls.stores import DSA_ADVICE, STRONG_KEYS, read_key, read_trusted, trust_warnings
 from kafkalab.engine.tls.system_trust import system_context
 
 _VERSIONS: Final = {"TLSv1.2": ssl.TLSVersion.TLSv1_2, "TLSv1.3": ssl.TLSVersion.TLSv1_3}
@@ -40,6 +42,8 @@ def server_context(settings: Mapping[str, str]) -> ssl.SSLContext:
     entry = read_key(settings)
     if entry is None:
         raise ConfigError("ssl.keystore.location", None, "A TLS listener needs a key and a certificate. Set ssl.keystore.location.")
+    if entry.chain[0].public_key_algorithm_oid == PublicKeyAlgorithmOID.DSA:
+        raise ConfigError("ssl.keystore.location", None, f"The key store cannot be used: {DSA_ADVICE}.")
     client_auth = (settings.get("ssl.client.auth") or "none").strip().lower()
     if client_auth not in _CLIENT_AUTH:
         raise ConfigError("ssl.client.auth", None, f"ssl.client.auth must be required, requested or none, not {client_auth}.")

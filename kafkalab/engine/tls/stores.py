@@ -43,6 +43,7 @@ _TRUSTED: Final = "ssl.truststore.certificates"
 _PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?>(?:[^-]++|-(?!-))*))-----END \1-----")
 _DSA_KEY: Final = bytes.fromhex("06072a8648ce380401")
 """The object identifier for DSA, the default key algorithm in old versions of keytool."""
+DSA_ADVICE: Final = "it contains a DSA key, which Java supports but KafkaLab does not. Generate a new key with keytool -keyalg RSA"
 _PKCS12_HEAD: Final = re.compile(rb"\x30.{1,5}\x02\x01\x03\x30", re.DOTALL)
 """Matches the start of a PKCS #12 file, which is an ASN.1 sequence whose first element is the version number 3."""
 
@@ -174,9 +175,7 @@ class _Store:
                 yield
         except (ValueError, x509.InvalidVersion):
             if _DSA_KEY in self._data:
-                raise self.error(
-                    "it contains a DSA key, which Java supports but KafkaLab does not. Generate a new key with keytool -keyalg RSA"
-                ) from None
+                raise self.error(DSA_ADVICE) from None
             raise self.error(f"the {self._type} content is damaged or truncated. Export it again") from None
         except UnsupportedAlgorithm:
             raise self.error("it uses an algorithm that is not supported. Use an RSA or EC key") from None

@@ -7,11 +7,14 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import dsa
 from cryptography.hazmat.primitives.serialization import BestAvailableEncryption, Encoding, PrivateFormat, pkcs12
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.tls.authority import Authority
-from kafkalab.engine.tls.certificates import to_pem
+from kafkalab.engine.tls.certificates import KeyEntry, to_pem
 from kafkalab.engine.tls.contexts import server_context
 from kafkalab.engine.tls.stores import read_key, read_trusted
 
@@ -99,3 +102,11 @@ def test_suites_have_javas_names() -> None:
     context = server_context({**KEY.settings(), "ssl.cipher.suites": "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"})
     assert context.maximum_version is ssl.TLSVersion.TLSv1_2
     assert [cipher["name"] for cipher in context.get_ciphers() if cipher["protocol"] == "TLSv1.2"] == ["ECDHE-ECDSA-AES128-GCM-SHA256"]
+
+
+@pytest.mark.filterwarnings("ignore:DSA is deprecated")
+def test_a_listener_rejects_a_dsa_key_instead_of_failing_every_handshake() -> None:
+    key, own = dsa.generate_private_key(1024), KEY.chain[0]
+    builder = x509.CertificateBuilder(own.subject, own.subject, key.public_key(), 1, own.not_valid_before_utc, own.not_valid_after_utc)
+    with pytest.raises(ConfigError, match="DSA"):
+        server_context(KeyEntry(key, (builder.sign(key, hashes.SHA256()),)).settings())
