@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
-from typing import Any
+from typing import Any, Final
 
 import msgspec
 
@@ -13,6 +13,9 @@ from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.lab.arguments import SHOWN_MAX
 from kafkalab.lab.command import Command
 from kafkalab.lab.queries.serialization import convert_arguments
+
+SIMILARITY_MIN: Final = 0.7
+"""With difflib's default, "status" would suggest "restart"."""
 
 
 class InvalidRequest(ValueError):
@@ -60,7 +63,7 @@ def operation_named(verb: str) -> Operation:
     operation = OPERATIONS.get(verb.replace("-", "_"))
     if operation is None:
         verb = verb[:SHOWN_MAX]
-        similar = get_close_matches(verb.lower(), OPERATIONS)
+        similar = get_close_matches(verb.lower(), OPERATIONS, cutoff=SIMILARITY_MIN)
         suggestion = f" Did you mean {OPERATIONS[similar[0]].verb}?" if similar else ""
         raise InvalidRequest(f"Unknown command {verb!r}.{suggestion} Run kafkalab ctl help for a list.")
     if not operation.has_simple_arguments:
