@@ -3200,6 +3200,14 @@
       <translation>{node}이(가) 쿼럼 리더가 됨, 에포크 {epoch}</translation>
     </message>
     <message>
+      <source>nodes did not run for {wait}, which can cause timeouts, elections and fenced brokers</source>
+      <translation>노드가 {wait} 동안 실행되지 않았습니다. 시간 초과, 선출, 브로커 펜싱의 원인이 될 수 있습니다</translation>
+    </message>
+    <message>
+      <source>the cluster's process was suspended</source>
+      <translation>클러스터 프로세스가 일시 중단됨</translation>
+    </message>
+    <message>
       <source>nodes waited up to {wait} for CPU time, which can cause timeouts, elections and fenced brokers</source>
       <translation>노드가 CPU를 최대 {wait} 기다렸습니다. 시간 초과, 선출, 브로커 펜싱의 원인이 될 수 있습니다</translation>
     </message>
@@ -3210,6 +3218,10 @@
     <message>
       <source>the longest wait for CPU time was {wait}</source>
       <translation>최대 CPU 대기 시간: {wait}</translation>
+    </message>
+    <message>
+      <source>the cluster's process is running normally again</source>
+      <translation>클러스터 프로세스가 다시 정상 실행 중</translation>
     </message>
     <message>
       <source>this machine is no longer overloaded</source>

@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.membership import NodeRemoved
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
+from kafkalab.engine.telemetry.starvation import SUSPENSION_MS, StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 
@@ -92,12 +92,17 @@ def _quorum_leader_elected(event: ev.QuorumLeaderElected, say: Voice) -> Words:
 
 
 def _starvation_started(event: StarvationBegan, say: Voice) -> Words:
+    if event.wait_ms >= SUSPENSION_MS:
+        text = say.tr("nodes did not run for {wait}, which can cause timeouts, elections and fenced brokers")
+        return Words(say.tr("the cluster's process was suspended"), text.format(wait=say.span(event.wait_ms)))
     text = say.tr("nodes waited up to {wait} for CPU time, which can cause timeouts, elections and fenced brokers")
     return Words(say.tr("this machine is overloaded"), text.format(wait=say.span(event.wait_ms)))
 
 
 def _starvation_ended(event: StarvationEnded, say: Voice) -> Words:
     detail = say.tr("the longest wait for CPU time was {wait}").format(wait=say.span(event.wait_ms))
+    if event.wait_ms >= SUSPENSION_MS:
+        return Words(say.tr("the cluster's process is running normally again"), detail)
     return Words(say.tr("this machine is no longer overloaded"), detail)
 
 

@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Final
 
 from kafkalab.engine.telemetry.events import Event
+
+SUSPENSION_MS: Final = 10_000.0
+"""Other processes do not delay a thread for this long. The process was stopped or in a debugger, or the machine was asleep."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -99,3 +99,12 @@ def test_a_killed_broker_is_named_on_a_busy_machine_too() -> None:
     cluster.kill(2)
     cluster.run(model, 500)
     assert model.notice.text.startswith("Broker 2 is down.")
+
+
+def test_a_suspended_process_is_not_blamed_on_the_machine(snapshot) -> None:
+    model = ClusterModel()
+    cluster = samples.running(model)
+    model.apply([StarvationBegan(at_ms=cluster.now_ms, node_id=-1, wait_ms=31_000.0)], {}, 0, cluster.now_ms)
+    assert model.notice is None
+    model.apply([StarvationEnded(at_ms=cluster.now_ms, node_id=-1, wait_ms=31_000.0)], {}, 0, cluster.now_ms)
+    assert [(row.headline, row.detail) for row in list(model.timeline)[-2:]] == snapshot

@@ -15,7 +15,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
+from kafkalab.engine.telemetry.starvation import SUSPENSION_MS, StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.ensemble import Ensemble
@@ -191,7 +191,7 @@ class Nodes:
         self.refresh(node, event.at_ms, change)
 
     def _starvation_changed(self, event: StarvationBegan | StarvationEnded, change: ChangeSet) -> None:
-        self.are_starved = isinstance(event, StarvationBegan)
+        self.are_starved = isinstance(event, StarvationBegan) and event.wait_ms < SUSPENSION_MS
         change.parts.add(Part.NODES)
 
     # --- membership --------------------------------------------------------------------------------
