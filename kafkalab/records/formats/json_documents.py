@@ -11,7 +11,11 @@ from typing import Any, Final
 import jsonschema
 from jsonschema_specifications import REGISTRY as META_SCHEMAS
 from referencing import Registry, Resource
+from referencing.exceptions import InvalidAnchor, NoSuchAnchor, PointerToNowhere, Unresolvable
 from referencing.jsonschema import specification_with
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats.schema import brief
 
 Draft = Any
 """A validator class from the jsonschema library."""
@@ -32,6 +36,16 @@ _DATA: Final = ("const", "default", "enum", "examples")
 def address_of(draft: Draft) -> str:
     address: str = draft.ID_OF(draft.META_SCHEMA)
     return address
+
+
+def missing_target(error: Unresolvable) -> str:
+    """Describe a reference whose document was found, but whose fragment was not. For any other error, return an empty string."""
+    # The jsonschema library wraps the errors of the referencing library.
+    for cause in (error, error.__cause__):
+        if isinstance(cause, PointerToNowhere | NoSuchAnchor | InvalidAnchor):
+            fragment = cause.ref if isinstance(cause, PointerToNowhere) else cause.anchor
+            return translatable("The target of the reference {name} does not exist.").format(name=brief(f"#{fragment}"))
+    return ""
 
 
 class Documents:
@@ -56,7 +70,9 @@ class Documents:
 
         @cache
         def retrieve(uri: str) -> Resource[Any]:
-            return _record_drafts(fetch(uri, self.address), self.draft, self._drafts)
+            referenced = _record_drafts(fetch(uri, self.address), self.draft, self._drafts)
+            _share_definitions(referenced.contents)
+            return referenced
 
         registry: Registry[Any] = Registry(retrieve=retrieve)  # type: ignore[call-arg]
         self._registry: Registry[Any] = registry.combine(known).with_resource(self.address, resource)
@@ -64,6 +80,7 @@ class Documents:
     @cached_property
     def registry(self) -> Registry[Any]:
         """The registry used to resolve ``$ref`` references. Access it only if the root document is a valid schema."""
+        _share_definitions(self.root)
         return self._registry.crawl()
 
     def draft_of(self, schema: Any) -> Draft:
@@ -77,6 +94,14 @@ class Documents:
             return {"$ref": schema["$ref"]}
         keywords: dict[str, Any] = schema
         return keywords
+
+
+def _share_definitions(document: Any) -> None:
+    """Let ``#/$defs/NAME`` also find an entry of the top-level ``definitions``, as Confluent's registry and serializers do."""
+    if isinstance(document, dict):
+        older, newer = document.get("definitions"), document.get("$defs", {})
+        if older and isinstance(older, dict) and isinstance(newer, dict):
+            document["$defs"] = older | newer
 
 
 def _record_drafts(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]) -> Resource[Any]:

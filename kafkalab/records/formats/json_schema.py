@@ -15,7 +15,7 @@ from referencing.exceptions import Unresolvable
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.json_checks import Check, explained
-from kafkalab.records.formats.json_documents import Documents, address_of, meta_schemas
+from kafkalab.records.formats.json_documents import Documents, address_of, meta_schemas, missing_target
 from kafkalab.records.formats.json_examples import examples_of
 from kafkalab.records.formats.plain import JSON, TEXT, parse_json
 from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema, no_example, without_comments
@@ -99,7 +99,7 @@ class JsonSchema(Schema):
                 "The reference {name} cannot be resolved. Referenced schemas are not downloaded, so put the file in the same "
                 "directory as this schema."
             )
-            raise FormatError(message.format(name=brief(error.ref))) from None
+            raise FormatError(missing_target(error) or message.format(name=brief(error.ref))) from None
         except FormatError as error:
             raise invalid_schema(self.title, error) from None
         except RecursionError:

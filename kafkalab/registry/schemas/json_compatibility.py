@@ -17,7 +17,19 @@ from kafkalab.registry.schemas.comparison import INCOMPATIBILITIES_MAX, TYPE_MIS
 from kafkalab.registry.schemas.json_equality import equality_classes
 from kafkalab.registry.schemas.json_graph import ANYTHING, NOTHING, Node, Rule, type_of
 from kafkalab.registry.schemas.json_members import UNEVALUATED, Member, Members, either
-from kafkalab.registry.schemas.json_values import Problem, compare_values, label, merged, narrowed_problem, stricter_problem
+from kafkalab.registry.schemas.json_values import (
+    Problem,
+    closed_problem,
+    compare_values,
+    label,
+    merged,
+    narrowed_problem,
+    open_problem,
+    rule_problem,
+    stricter_problem,
+    uncovered_problem,
+    unlisted_problem,
+)
 
 _ITEMS_PER_STEP: Final = 10
 _STRING: Final = Node({"type": frozenset(["string"])})
@@ -132,7 +144,7 @@ class _Checker:
             return
         if "object" in types:
             for member in self._members.of("object", reader, written):
-                yield from self._compare_property(reader, written, member)
+                yield from self._member_problems(reader, written, member)
             if "propertyNames" in read and self.problems(read["propertyNames"], _STRING, *_subschemas(written, "propertyNames")):
                 yield stricter_problem("propertyNames")
         yield from compare_values(reader, writer)
@@ -140,19 +152,18 @@ class _Checker:
             yield from self._compare_contains(reader, written)
             for index, member in enumerate(self._members.of("array", reader, written)):
                 if index < writer.keywords.get("maxItems", index + 1):
-                    yield from self._compare_member(reader, written, member)
+                    yield from self._member_problems(reader, written, member)
         if "not" in read and all(self.problems(excluded, read["not"]) for excluded in _subschemas(written, "not") or [NOTHING]):
-            yield stricter_problem("not")
+            yield stricter_problem("not", "NOT_TYPE_EXTENDED")
         for rule in read.get("rules", ()):
             if types & rule.guard.types and not self._follows(rule, written):
-                yield stricter_problem(rule.keyword)._replace(path=rule.path)
+                yield rule_problem(rule, _rules_like(rule, written))
 
     def _follows(self, rule: Rule, written: _Written) -> bool:
         """Whether the writer's schema has rules that apply whenever the reader's rule does, and that are at least as strict."""
         if not self._constraints([rule.then]):
             return True
-        rules = [other for node in written for other in node.keywords.get("rules", ()) if other.path == rule.path]
-        applying = [other.then for other in rules if not self._strict.problems(other.guard, rule.guard)]
+        applying = [other.then for other in _rules_like(rule, written) if not self._strict.problems(other.guard, rule.guard)]
         return bool(applying) and not self.problems(rule.then, *written, *applying, Node({"type": rule.guard.types}))
 
     def _compare_contains(self, reader: Node, written: _Written) -> Iterator[Problem]:
@@ -172,26 +183,30 @@ class _Checker:
             elif self._strict.problems(counted, read["contains"]):
                 yield stricter_problem("maxContains")
 
-    def _compare_property(self, reader: Node, written: _Written, member: Member) -> Iterator[Problem]:
+    def _member_problems(self, reader: Node, written: _Written, member: Member) -> Iterator[Problem]:
+        """Compare a property or item, and explain a failure in terms of open and closed content models."""
         if not (problems := self._compare_member(reader, written, member)):
             return
-        own = self._members.own(reader, member)
+        own, is_item = self._members.own(reader, member), member.index is not None
         is_closed = (own or reader.keywords.get(member.unevaluated)) is NOTHING
         was_open = self._written_value(reader, written, member) is ANYTHING
-        if self._lenient and (is_closed or was_open):
+        if self._lenient and not is_item and (is_closed or was_open):
             return
-        if member.name is not None and is_closed:
-            text = translatable("The property is defined in {writer}, but {reader} does not allow it.")
-            yield Problem(member.path, "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL", text, {})
-        elif member.name is not None and was_open:
-            text = translatable(
-                "The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false)."
-            )
-            yield Problem(member.path, "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL", text, {})
-        elif member.pattern is None and is_closed:
-            yield stricter_problem("additionalProperties" if own else member.unevaluated)
+        keyword = member.unevaluated if not own else "additionalItems" if is_item else "additionalProperties"
+        is_listed, was_listed = member.is_listed_in(reader), any(map(member.is_listed_in, written))
+        is_every_item = own is not None and is_item and "prefixItems" not in reader.keywords
+        if member.pattern is not None or is_every_item:
+            yield from problems
+        elif is_closed:
+            yield closed_problem(member, keyword)
+        elif was_open and is_listed:
+            yield open_problem(member, reader)
+        elif was_open and not member.is_listed:
+            yield unlisted_problem(keyword, "NARROWED")
         else:
             yield from problems
+            if is_listed != was_listed:
+                yield uncovered_problem(member, is_added=is_listed)
 
     def _written_value(self, reader: Node, written: _Written, member: Member) -> Node:
         # Like Confluent, treat a part of a composed schema as open, even if the schema around it has an "unevaluated" keyword.
@@ -249,6 +264,10 @@ def _enclosed(nodes: list[Node]) -> set[Node]:
 
 def _subschemas(written: _Written, keyword: str) -> list[Node]:
     return [node.keywords[keyword] for node in written if keyword in node.keywords]
+
+
+def _rules_like(rule: Rule, written: _Written) -> list[Rule]:
+    return [other for node in written for other in node.keywords.get("rules", ()) if other.path == rule.path]
 
 
 def _becomes_exclusive(reader: Node, union: Node) -> bool:

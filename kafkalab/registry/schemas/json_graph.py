@@ -11,7 +11,7 @@ from referencing.exceptions import Unresolvable
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.json_checks import identity_of
-from kafkalab.records.formats.json_documents import Documents
+from kafkalab.records.formats.json_documents import Documents, missing_target
 from kafkalab.records.formats.schema import brief
 from kafkalab.registry.schemas.base import InvalidSchema
 from kafkalab.registry.schemas.json_anchors import Anchors, Scope, dynamic_target
@@ -86,6 +86,8 @@ class Rule(NamedTuple):
     path: str
     guard: Node
     then: Node
+    names: tuple[str, ...] | None = None
+    """The required properties, if the rule is a dependency that was written as an array."""
 
 
 ANYTHING: Final = Node()
@@ -105,7 +107,7 @@ def build_graph(documents: Documents) -> Node:
         return _Builder(documents).build()
     except Unresolvable as error:
         text = translatable("The $ref {name} is not in the schema or among its references. The registry never downloads schemas.")
-        raise InvalidSchema(text.format(name=brief(error.ref or getattr(error, "anchor", "")))) from None
+        raise InvalidSchema(missing_target(error) or text.format(name=brief(error.ref))) from None
     except (TypeError, AttributeError, LookupError, ValueError, ArithmeticError):
         # An invalid keyword can get past meta-schema validation. That validation does not check every possible $ref target, and it stops
         # early on very large schemas.
@@ -194,8 +196,12 @@ def _rules(schema: dict[str, Any], child: Callable[[Any], Node]) -> list[Rule]:
     for keyword in _DEPENDENCIES:
         for name, inner in schema.get(keyword, {}).items():
             names = [inner] if isinstance(inner, str) else inner
-            then = Node(_plain_keywords({"required": names})) if isinstance(names, list) else child(inner)
-            rules.append(Rule("dependencies", f".{name}", Node(_plain_keywords({"type": "object", "required": [name]})), then))
+            guard = Node(_plain_keywords({"type": "object", "required": [name]}))
+            if isinstance(names, list):
+                then = Node(_plain_keywords({"required": names}))
+                rules.append(Rule(keyword, f".{name}", guard, then, tuple(sorted(map(str, names)))))
+            else:
+                rules.append(Rule(keyword, f".{name}", guard, child(inner)))
     return rules
 
 

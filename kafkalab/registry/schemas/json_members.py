@@ -16,6 +16,7 @@ _PATTERN_TIMEOUT_S: Final = 0.5
 _PATTERN_STEPS: Final = 10
 _NODES_PER_STEP: Final = 10
 _LITERAL_PREFIX: Final = re.compile(r"\^([\w-]*)(?![?*{])")
+_OTHER_ITEMS: Final = "[]"
 UNEVALUATED: Final = {"object": "unevaluatedProperties", "array": "unevaluatedItems"}
 _FOR_UNLISTED_MEMBERS: Final = ("items", "additionalProperties", "patternProperties", *UNEVALUATED.values())
 
@@ -33,6 +34,20 @@ class Member:
     def unevaluated(self) -> str:
         """The keyword that applies to the member if no other keyword does."""
         return UNEVALUATED["object" if self.index is None else "array"]
+
+    @property
+    def noun(self) -> str:
+        return "PROPERTY" if self.index is None else "ITEM"
+
+    @property
+    def is_listed(self) -> bool:
+        """Whether this is one property or item, and not a group of them."""
+        return self.name is not None or (self.index is not None and self.path != _OTHER_ITEMS)
+
+    def is_listed_in(self, node: Node) -> bool:
+        if self.index is None:
+            return self.name in node.keywords.get("properties", ())
+        return self.index < len(node.keywords.get("prefixItems", ()))
 
 
 class Guarded(NamedTuple):
@@ -53,7 +68,7 @@ class Members:
         related = [inner.keywords for node in nodes for inner in self._related(node, UNEVALUATED[kind])]
         if kind == "array":
             count = max(len(keywords.get("prefixItems", ())) for keywords in related)
-            return [Member(f"[{index}]" if index < count else "[]", index=index) for index in range(count + 1)]
+            return [Member(f"[{index}]" if index < count else _OTHER_ITEMS, index=index) for index in range(count + 1)]
         names = dict.fromkeys(name for keywords in related for name in keywords.get("properties", ()))
         patterns = dict.fromkeys(pattern for keywords in related for pattern in keywords.get("patternProperties", ()))
         self._step(len(related) * (len(names) + len(patterns)) // _NODES_PER_STEP)

@@ -1,4 +1,7 @@
-"""Compares the JSON Schema keywords that contain no subschemas, and describes the problems that a comparison finds."""
+"""Compares the JSON Schema keywords that contain no subschemas, and describes the problems that a comparison finds.
+
+Where Confluent Schema Registry has an error type for a change, the problem's kind is that type.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,8 @@ from typing import Any, NamedTuple
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.json_checks import identity_of
 from kafkalab.records.formats.schema import brief_json
-from kafkalab.registry.schemas.json_graph import ALL_TYPES, SIZE_LIMITS, Node, type_of
+from kafkalab.registry.schemas.json_graph import ALL_TYPES, ANYTHING, SIZE_LIMITS, Node, Rule, type_of
+from kafkalab.registry.schemas.json_members import Member
 
 
 class Problem(NamedTuple):
@@ -55,21 +59,34 @@ def compare_values(reader: Node, writer: Node) -> Iterator[Problem]:
 
 def _compare_required(read: dict[str, Any], written: dict[str, Any]) -> Iterator[Problem]:
     for name in sorted(read.get("required", set()) - written.get("required", set())):
-        declared = read.get("properties", {}).get(name, Node())
-        if not any(node.has_default for node in (declared, *declared.parts)):
+        if not _has_default(read, name):
             text = translatable("The property is optional in {writer}, but in {reader} it is required and has no default.")
-            yield Problem(f".{name}", "REQUIRED_ATTRIBUTE_ADDED", text, {})
+            is_new = name in read.get("properties", ()) and name not in written.get("properties", ())
+            kind = f"REQUIRED_PROPERTY_ADDED_TO_{_content_model(written)}_CONTENT_MODEL" if is_new else "REQUIRED_ATTRIBUTE_ADDED"
+            yield Problem(f".{name}", kind, text, {})
+
+
+def _has_default(keywords: dict[str, Any], name: str) -> bool:
+    declared = keywords.get("properties", {}).get(name, ANYTHING)
+    return any(node.has_default for node in (declared, *declared.parts))
+
+
+def _content_model(keywords: dict[str, Any]) -> str:
+    others = keywords.get("additionalProperties", keywords.get("unevaluatedProperties", ANYTHING))
+    return "OPEN" if others is ANYTHING and not keywords.get("patternProperties") else "UNOPEN"
 
 
 def _compare_enum(allowed: list[Any], writer: Node) -> Iterator[Problem]:
     if "enum" not in writer.keywords and not writer.types <= {"null", "boolean"}:
-        yield narrowed_problem("enum", {"enum": allowed}, {})
+        text = translatable("Only these values are allowed in {reader}, but {writer} has no enum or const: {values}.")
+        yield Problem("", "ENUM_ARRAY_ADDED", text, {"values": brief_json(allowed, 150)})
         return
     keys = set(map(identity_of, allowed))
     values = [value for value in writer.keywords.get("enum", (None, False, True)) if type_of(value) in writer.types]
     if missing := [value for value in values if identity_of(value) not in keys]:
         text = translatable("These values are allowed in {writer}, but not in {reader}: {values}.")
-        yield Problem("", "ENUM_NARROWED", text, {"values": brief_json(missing, 150)})
+        kind = "ENUM_ARRAY_NARROWED" if keys <= set(map(identity_of, values)) else "ENUM_ARRAY_CHANGED"
+        yield Problem("", kind, text, {"values": brief_json(missing, 150)})
 
 
 def _sizes(read: dict[str, Any], written: dict[str, Any], suffix: str) -> Iterator[Problem]:
@@ -110,15 +127,80 @@ def narrowed_problem(keyword: str, read: dict[str, Any], written: dict[str, Any]
         "read": brief_json(read.get(keyword), 80),
         "written": brief_json(written.get(keyword), 80),
     }
-    return Problem("", _kind(keyword), text, values)
+    return Problem("", _kind(keyword, _change(keyword, read, written)), text, values)
 
 
-def stricter_problem(keyword: str) -> Problem:
-    return Problem("", _kind(keyword), translatable("'{keyword}' is stricter in {reader} than in {writer}."), {"keyword": keyword})
+def _change(keyword: str, read: dict[str, Any], written: dict[str, Any]) -> str:
+    if keyword not in written or keyword == "uniqueItems":
+        return "ADDED"
+    if keyword == "multipleOf":
+        return "EXPANDED" if _divides(written[keyword], read[keyword]) else "CHANGED"
+    if keyword == "pattern":
+        return "CHANGED"
+    return "INCREASED" if "min" in keyword.lower() else "DECREASED"
 
 
-def _kind(keyword: str) -> str:
-    return "".join(f"_{letter}" if letter.isupper() else letter for letter in keyword).upper() + "_NARROWED"
+def stricter_problem(keyword: str, kind: str = "", path: str = "") -> Problem:
+    text = translatable("'{keyword}' is stricter in {reader} than in {writer}.")
+    return Problem(path, kind or _kind(keyword, "NARROWED"), text, {"keyword": keyword})
+
+
+def rule_problem(rule: Rule, written: list[Rule]) -> Problem:
+    """Describe a rule that the writer's schema does not follow. ``written`` holds the writer's rules with the same path."""
+    if not rule.path:
+        return stricter_problem(rule.keyword)
+    earlier = [other for other in written if (other.names is None) == (rule.names is None)]
+    if rule.names is None:
+        kind = "DEPENDENCY_SCHEMA_NARROWED" if earlier else "DEPENDENCY_SCHEMA_ADDED"
+    elif earlier:
+        kind = "DEPENDENCY_ARRAY_EXTENDED" if set(earlier[0].names or ()) <= set(rule.names) else "DEPENDENCY_ARRAY_CHANGED"
+    else:
+        kind = "DEPENDENCY_ARRAY_ADDED"
+    return stricter_problem(rule.keyword, kind, rule.path)
+
+
+def unlisted_problem(keyword: str, change: str) -> Problem:
+    """Describe a stricter keyword for the properties or items that a schema does not list."""
+    if keyword != "additionalItems":
+        return stricter_problem(keyword, _kind(keyword, change))
+    # The keyword's name depends on the draft, so the message does not name it.
+    return Problem("", _kind(keyword, change), translatable("Additional items are more restricted in {reader} than in {writer}."), {})
+
+
+def closed_problem(member: Member, keyword: str) -> Problem:
+    """Describe a member that the reader's schema forbids with the keyword."""
+    if not member.is_listed:
+        return unlisted_problem(keyword, "REMOVED")
+    text = translatable("The property is defined in {writer}, but {reader} does not allow it.")
+    if member.index is not None:
+        text = translatable("The item is allowed in {writer}, but not in {reader}.")
+    return Problem(member.path, f"{member.noun}_REMOVED_FROM_CLOSED_CONTENT_MODEL", text, {})
+
+
+def open_problem(member: Member, reader: Node) -> Problem:
+    """Describe a member that the reader's schema adds where the writer's schema allows any value."""
+    if member.name is None:
+        text = translatable("The item is restricted in {reader}, but can have any value in {writer}.")
+        return Problem(member.path, "ITEM_ADDED_TO_OPEN_CONTENT_MODEL", text, {})
+    if member.name not in reader.keywords.get("required", ()):
+        added = "OPTIONAL_PROPERTY"
+    else:
+        added = "REQUIRED_PROPERTY_WITH_DEFAULT" if _has_default(reader.keywords, member.name) else "REQUIRED_PROPERTY"
+    text = translatable("The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false).")
+    return Problem(member.path, f"{added}_ADDED_TO_OPEN_CONTENT_MODEL", text, {})
+
+
+def uncovered_problem(member: Member, *, is_added: bool) -> Problem:
+    """Describe a member that only one schema lists, and that conflicts with the other schema's constraints for unlisted members."""
+    if is_added:
+        change, text = "ADDED", translatable("Only {reader} defines it, and rejects values that {writer} allows for it.")
+    else:
+        change, text = "REMOVED", translatable("Only {writer} defines it, and allows values that {reader} rejects for it.")
+    return Problem(member.path, f"{member.noun}_{change}_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL", text, {})
+
+
+def _kind(keyword: str, change: str) -> str:
+    return "".join(f"_{letter}" if letter.isupper() else letter for letter in keyword).upper() + f"_{change}"
 
 
 def label(types: Iterable[str]) -> str:

@@ -242,3 +242,9 @@ def test_an_invalid_or_unbounded_example_is_omitted(document, monkeypatch):
     monkeypatch.setattr(json_schema, "EXAMPLE_S", 0.2)
     with pytest.raises(FormatError, match="too large to generate"):
         opened(document).example("")
+
+
+def test_a_reference_to_defs_also_finds_definitions(snapshot):
+    schema = opened({"properties": {name: {"$ref": f"#/$defs/{name}"} for name in "ab"}, "definitions": {"a": {"type": "integer"}}})
+    assert not problem(schema, '{"a": 1}')
+    assert [problem(schema, text) for text in ('{"a": "1"}', '{"b": 1}')] == snapshot

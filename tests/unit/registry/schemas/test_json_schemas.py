@@ -45,27 +45,26 @@ def test_canonical_and_normalized_text():
     ("loose", "strict", "path", "kind"),
     [
         (NUMBER, INTEGER, "", "TYPE_NARROWED"),
-        (opened(), opened(a=TEXT), "a", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL"),
+        (opened(), opened(a=TEXT), "a", "OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL"),
         (closed(a=TEXT), closed(), "a", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL"),
-        (opened(), closed(), "", "ADDITIONAL_PROPERTIES_NARROWED"),
+        (opened(), closed(), "", "ADDITIONAL_PROPERTIES_REMOVED"),
         (opened(a=TEXT), opened(a=TEXT) | {"required": ["a"]}, "a", "REQUIRED_ATTRIBUTE_ADDED"),
-        ({"enum": ["a", "b"]}, {"const": "a"}, "", "ENUM_NARROWED"),
-        ({"maxLength": 9}, {"maxLength": 8}, "", "MAX_LENGTH_NARROWED"),
-        ({}, {"minItems": 1}, "", "MIN_ITEMS_NARROWED"),
-        ({}, {"pattern": "^a"}, "", "PATTERN_NARROWED"),
-        ({}, {"uniqueItems": True}, "", "UNIQUE_ITEMS_NARROWED"),
-        ({}, {"dependencies": {"a": ["b"]}}, "a", "DEPENDENCIES_NARROWED"),
-        ({"not": INTEGER}, {"not": NUMBER}, "", "NOT_NARROWED"),
-        ({"minimum": 0}, {"$schema": "draft-04", "minimum": 0, "exclusiveMinimum": True}, "", "EXCLUSIVE_MINIMUM_NARROWED"),
-        ({"multipleOf": 0.1}, {"multipleOf": 0.3}, "", "MULTIPLE_OF_NARROWED"),
+        ({"enum": ["a", "b"]}, {"const": "a"}, "", "ENUM_ARRAY_NARROWED"),
+        ({"maxLength": 9}, {"maxLength": 8}, "", "MAX_LENGTH_DECREASED"),
+        ({}, {"minItems": 1}, "", "MIN_ITEMS_ADDED"),
+        ({}, {"pattern": "^a"}, "", "PATTERN_ADDED"),
+        ({}, {"uniqueItems": True}, "", "UNIQUE_ITEMS_ADDED"),
+        ({}, {"dependencies": {"a": ["b"]}}, "a", "DEPENDENCY_ARRAY_ADDED"),
+        ({"not": INTEGER}, {"not": NUMBER}, "", "NOT_TYPE_EXTENDED"),
+        ({"minimum": 0}, {"$schema": "draft-04", "minimum": 0, "exclusiveMinimum": True}, "", "EXCLUSIVE_MINIMUM_ADDED"),
+        ({"multipleOf": 0.1}, {"multipleOf": 0.3}, "", "MULTIPLE_OF_EXPANDED"),
         ({"oneOf": [TEXT, NULL, NUMBER]}, {"oneOf": [NULL, TEXT]}, "", "SUM_TYPE_NARROWED"),
         ({"items": [TEXT, NUMBER]}, {"$schema": "2020-12", "prefixItems": [TEXT, INTEGER]}, "[1]", "TYPE_NARROWED"),
-        (
-            {"patternProperties": {"^x": NUMBER}},
-            {"patternProperties": {"^x": NUMBER}, "properties": {"x1": INTEGER}},
-            "x1",
-            "TYPE_NARROWED",
-        ),
+        ({"items": [TEXT]}, {"items": [TEXT], "additionalItems": False}, "", "ADDITIONAL_ITEMS_REMOVED"),
+        ({"items": [TEXT]}, {"items": [TEXT], "additionalItems": TEXT}, "", "ADDITIONAL_ITEMS_NARROWED"),
+        (opened(), opened() | {"additionalProperties": TEXT}, "", "ADDITIONAL_PROPERTIES_NARROWED"),
+        ({"minimum": 1}, {"minimum": 2}, "", "MINIMUM_INCREASED"),
+        ({}, {"dependencies": {"a": HAS_B}}, "a", "DEPENDENCY_SCHEMA_ADDED"),
         (opened(a=TEXT, b=NUMBER), {"allOf": [opened(a=TEXT), opened(b=INTEGER)]}, "b", "TYPE_NARROWED"),
         (*(opened(next={"$ref": "#"}, a=kind) for kind in (NUMBER, INTEGER)), "a", "TYPE_NARROWED"),
         (
@@ -85,7 +84,7 @@ def test_loosening_is_compatible_and_tightening_is_not(loose, strict, path, kind
     [
         (sealed(a=TEXT, b=TEXT), sealed(a=TEXT), "b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL"),
         (sealed(a=TEXT, b=TEXT), closed(a=TEXT), "b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL"),
-        (opened(), sealed(), "", "UNEVALUATED_PROPERTIES_NARROWED"),
+        (opened(), sealed(), "", "UNEVALUATED_PROPERTIES_REMOVED"),
         ({"unevaluatedProperties": NUMBER}, {"unevaluatedProperties": INTEGER}, "*", "TYPE_NARROWED"),
         *(
             (sealed(b=TEXT) | around, sealed() | around, "b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL")
@@ -101,8 +100,12 @@ def test_loosening_is_compatible_and_tightening_is_not(loose, strict, path, kind
             "b",
             "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL",
         ),
-        (*({"prefixItems": [TEXT] * count, "unevaluatedItems": False} for count in (2, 1)), "[1]", "TYPE_CHANGED"),
-        (*({"contains": TEXT, "unevaluatedItems": kind} for kind in (INTEGER, False)), "[]", "TYPE_CHANGED"),
+        (
+            *({"prefixItems": [TEXT] * count, "unevaluatedItems": False} for count in (2, 1)),
+            "[1]",
+            "ITEM_REMOVED_FROM_CLOSED_CONTENT_MODEL",
+        ),
+        (*({"contains": TEXT, "unevaluatedItems": kind} for kind in (INTEGER, False)), "", "UNEVALUATED_ITEMS_REMOVED"),
         ({}, {"if": HAS_A, "then": HAS_B}, "", "THEN_NARROWED"),
         ({"if": HAS_A, "then": HAS_B}, {"if": HAS_A, "then": HAS_B, "else": HAS_B}, "", "ELSE_NARROWED"),
         (*({"if": opened(a=kind), "then": HAS_B} for kind in (INTEGER, NUMBER)), "", "THEN_NARROWED"),
@@ -113,14 +116,14 @@ def test_loosening_is_compatible_and_tightening_is_not(loose, strict, path, kind
             "THEN_NARROWED",
         ),
         ({"contains": NUMBER}, {"contains": INTEGER}, "", "CONTAINS_NARROWED"),
-        ({"contains": TEXT}, {"contains": TEXT, "minContains": 3}, "", "MIN_CONTAINS_NARROWED"),
-        ({"contains": TEXT, "minContains": 0}, {"contains": TEXT}, "", "MIN_CONTAINS_NARROWED"),
-        ({"contains": TEXT}, {"contains": TEXT, "maxContains": 3}, "", "MAX_CONTAINS_NARROWED"),
+        ({"contains": TEXT}, {"contains": TEXT, "minContains": 3}, "", "MIN_CONTAINS_ADDED"),
+        ({"contains": TEXT, "minContains": 0}, {"contains": TEXT}, "", "MIN_CONTAINS_INCREASED"),
+        ({"contains": TEXT}, {"contains": TEXT, "maxContains": 3}, "", "MAX_CONTAINS_ADDED"),
         (*({"contains": kind, "minContains": 0, "maxContains": 1} for kind in (INTEGER, NUMBER)), "", "MAX_CONTAINS_NARROWED"),
-        ({"dependentRequired": {"a": ["b"]}}, {"dependentRequired": {"a": ["b", "c"]}}, "a", "DEPENDENCIES_NARROWED"),
-        (*({"dependentSchemas": {"a": opened(b=kind)}} for kind in (NUMBER, INTEGER)), "a", "DEPENDENCIES_NARROWED"),
+        ({"dependentRequired": {"a": ["b"]}}, {"dependentRequired": {"a": ["b", "c"]}}, "a", "DEPENDENCY_ARRAY_EXTENDED"),
+        (*({"dependentSchemas": {"a": opened(b=kind)}} for kind in (NUMBER, INTEGER)), "a", "DEPENDENCY_SCHEMA_NARROWED"),
         (*({"propertyNames": {"maxLength": length}} for length in (9, 8)), "", "PROPERTY_NAMES_NARROWED"),
-        (*({"$ref": "#/$defs/a", "$defs": {"a": TEXT}, "maxLength": length} for length in (9, 8)), "", "MAX_LENGTH_NARROWED"),
+        (*({"$ref": "#/$defs/a", "$defs": {"a": TEXT}, "maxLength": length} for length in (9, 8)), "", "MAX_LENGTH_DECREASED"),
         (*({"$ref": "#a", "$defs": {"x": {"$anchor": "a"} | kind}} for kind in (NUMBER, INTEGER)), "", "TYPE_NARROWED"),
         ({"anyOf": [HAS_A, HAS_B]}, {"oneOf": [HAS_A, HAS_B]}, "", "COMBINED_TYPE_CHANGED"),
         ({"const": 1}, {"const": 1, "enum": [2]}, "", "TYPE_CHANGED"),
@@ -128,10 +131,10 @@ def test_loosening_is_compatible_and_tightening_is_not(loose, strict, path, kind
         *(
             ({"$schema": "draft-07"} | keywords, keywords, path, kind)
             for keywords, path, kind in (
-                (sealed(), "", "UNEVALUATED_PROPERTIES_NARROWED"),
-                ({"prefixItems": [TEXT]}, "[0]", "TYPE_NARROWED"),
-                ({"contains": TEXT, "minContains": 2}, "", "MIN_CONTAINS_NARROWED"),
-                ({"$ref": "#/$defs/a", "$defs": {"a": TEXT}, "maxLength": 1}, "", "MAX_LENGTH_NARROWED"),
+                (sealed(), "", "UNEVALUATED_PROPERTIES_REMOVED"),
+                ({"prefixItems": [TEXT]}, "[0]", "ITEM_ADDED_TO_OPEN_CONTENT_MODEL"),
+                ({"contains": TEXT, "minContains": 2}, "", "MIN_CONTAINS_ADDED"),
+                ({"$ref": "#/$defs/a", "$defs": {"a": TEXT}, "maxLength": 1}, "", "MAX_LENGTH_ADDED"),
             )
         ),
         (*({"$schema": "draft-03"} | opened(a={"required": flag}) for flag in (False, True)), "a", "REQUIRED_ATTRIBUTE_ADDED"),
@@ -141,6 +144,76 @@ def test_the_keywords_of_each_draft_are_compared(loose, strict, path, kind):
     loose, strict = modern(loose), modern(strict)
     assert problems(strict, loose) == []
     assert problems(loose, strict) == [(path, kind)]
+
+
+@pytest.mark.parametrize(
+    ("plain", "listing", "path", "noun"),
+    [
+        *(
+            (others, others | {"properties": {"x": NULL}}, "x", "PROPERTY")
+            for others in ({"additionalProperties": TEXT}, {"unevaluatedProperties": TEXT})
+        ),
+        *(
+            ({keyword: TEXT, "prefixItems": [TEXT]}, {keyword: TEXT, "prefixItems": [TEXT, NULL]}, "[1]", "ITEM")
+            for keyword in ("items", "unevaluatedItems")
+        ),
+    ],
+)
+def test_a_member_must_fit_a_partially_open_content_model(plain, listing, path, noun):
+    for old, new, change in ((plain, listing, "ADDED"), (listing, plain, "REMOVED")):
+        kind = f"{noun}_{change}_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL"
+        assert problems(modern(old), modern(new)) == [(path, "TYPE_CHANGED"), (path, kind)]
+
+
+def test_a_new_property_is_compared_with_the_pattern_that_it_matches():
+    old, new = (schema({"patternProperties": {"^x": NUMBER}} | more) for more in ({}, {"properties": {"x1": INTEGER}}))
+    assert problems(new, old) == []
+    assert problems(old, new) == [("x1", "TYPE_NARROWED"), ("x1", "PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL")]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "kind"),
+    [
+        ({"enum": ["a", "b"]}, {"enum": ["a", "c"]}, "ENUM_ARRAY_CHANGED"),
+        ({"pattern": "a"}, {"pattern": "b"}, "PATTERN_CHANGED"),
+        ({"multipleOf": 2}, {"multipleOf": 3}, "MULTIPLE_OF_CHANGED"),
+        ({"dependencies": {"a": ["b"]}}, {"dependencies": {"a": ["c"]}}, "DEPENDENCY_ARRAY_CHANGED"),
+        (opened(), opened(a=TEXT) | HAS_A, "REQUIRED_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL"),
+        (opened(), opened(a=TEXT | {"default": ""}) | HAS_A, "REQUIRED_PROPERTY_WITH_DEFAULT_ADDED_TO_OPEN_CONTENT_MODEL"),
+        (closed(), closed(a=TEXT) | HAS_A, "REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL"),
+    ],
+)
+def test_a_change_has_confluents_error_type(old, new, kind):
+    assert {found for _, found in problems(schema(old), schema(new))} == {kind}
+
+
+def test_a_message_names_only_keywords_that_the_schema_uses(snapshot):
+    changes = [{"dependentRequired": {"a": ["b"]}}, {"dependentSchemas": {"a": HAS_B}}, {"prefixItems": [True], "items": False}]
+    pairs = [({}, new) for new in changes] + [(TEXT, {"const": "a"})]
+    found = [check_compatibility(CompatibilityLevel.BACKWARD, modern(new), [(1, modern(old))]) for old, new in pairs]
+    assert [str(problem) for (problem,) in found] == snapshot
+
+
+@pytest.mark.parametrize("draft", ["draft-07", "2020-12"])
+@pytest.mark.parametrize("document", ["", "other.json"])
+def test_a_reference_to_defs_also_finds_definitions(draft, document):
+    def parsed(keywords):
+        root = {"$schema": draft} | opened(a={"$ref": f"{document}#/$defs/a"})
+        return schema(root, other=keywords) if document else schema(root | keywords)
+
+    old, new = (parsed({"definitions": {"a": kind}}) for kind in (NUMBER, INTEGER))
+    assert problems(old, new) == [("a", "TYPE_NARROWED")]
+    assert problems(old, parsed({"definitions": {"a": INTEGER}, "$defs": {"a": NUMBER}})) == []
+    assert '"$defs"' not in old.canonical + old.normalized
+
+
+def test_a_missing_target_is_quoted_as_a_fragment(snapshot):
+    messages = []
+    for target in ("#/definitions/a", "#/$defs/a/$defs/b", "#name", "other.json#/a"):
+        with pytest.raises(InvalidSchema) as raised:
+            schema(opened(a={"$ref": target}) | {"$defs": {"a": {"definitions": {"b": TEXT}}}}, other={})
+        messages.append(str(raised.value))
+    assert messages == snapshot
 
 
 @pytest.mark.parametrize(
@@ -201,7 +274,7 @@ def test_annotations_are_harmless():
 
 def test_a_part_of_a_composed_schema_counts_as_open():
     old, new = (modern(sealed() | {"allOf": [part]}) for part in (opened(a=TEXT), opened(a=TEXT, b=TEXT)))
-    assert problems(old, new) == [("b", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL")]
+    assert problems(old, new) == [("b", "OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL")]
     assert problems(new, old) == [("b", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL")]
 
 
@@ -245,6 +318,7 @@ def test_the_lenient_policy_allows_adding_and_removing_properties(old, new, is_a
     [
         ({"type": ["string", "null"]}, {"oneOf": [NULL, TEXT]}),
         ({"enum": [1, 2]}, {"anyOf": [{"const": 2.0}, {"const": 1}]}),
+        ({"dependencies": {"a": ["b"]}}, {"$schema": "2020-12", "dependentRequired": {"a": ["b"]}}),
         (opened(), opened(a={"description": "anything"})),
         (opened(a=TEXT), opened(a=TEXT | {"default": ""}) | {"required": ["a"]}),
         (opened(a=TEXT), opened(a={"$ref": "#/definitions/a"}) | {"definitions": {"a": TEXT}}),
