@@ -51,9 +51,7 @@ class Config(msgspec.Struct, frozen=True, rename="camel"):
 
     def group_of(self, content: Content) -> str | None:
         """Return a schema's compatibility group. Schemas without the property form one group."""
-        properties = (content.metadata or {}).get("properties")
-        value = properties.get(self.compatibility_group) if isinstance(properties, dict) else None
-        return None if value is None else str(value)
+        return property_of(content, self.compatibility_group)
 
     def completed(self, content: Content, latest: Content | None) -> Content:
         """Apply the defaults and overrides to a schema. If it has no metadata or rules, it takes those of the subject's latest version."""
@@ -65,6 +63,15 @@ class Config(msgspec.Struct, frozen=True, rename="camel"):
             metadata=_merged(self.default_metadata, metadata, self.override_metadata),
             rule_set=_merged(self.default_rule_set, rule_set, self.override_rule_set),
         )
+
+
+def property_of(content: Content, name: str | None) -> str | None:
+    """Return a metadata property as text, or None if the schema does not have it."""
+    properties = (content.metadata or {}).get("properties")
+    value = properties.get(name) if isinstance(properties, dict) else None
+    if isinstance(value, bool):
+        return str(value).lower()
+    return None if value is None else str(value)
 
 
 def _without_version(metadata: Json) -> Json:

@@ -43,9 +43,9 @@ def avro_fingerprint(state: State, content: Content) -> bytes:
     return _avro_fingerprint(content.schema, _referenced_texts(state, content))
 
 
-def violation(state: State, content: Content) -> str:
+def violation(state: State, content: Content, *, check_names: bool = True) -> str:
     """Return the reason why ``validateNewSchemas`` rejects a schema, or an empty string. Only Avro has such checks."""
-    return cast("AvroSchema", parse(state, content)).violation() if content.schema_type == AVRO else ""
+    return cast("AvroSchema", parse(state, content)).violation(check_names=check_names) if content.schema_type == AVRO else ""
 
 
 def canonicalize(state: State, content: Content, *, normalize: bool) -> Content:

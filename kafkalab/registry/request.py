@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from http import HTTPStatus
@@ -30,13 +30,19 @@ class Request:
     """One request. Its methods raise :class:`RegistryError` for invalid input, and unknown parameters are ignored.
 
     :param path: the decoded values of the route's placeholders.
+    :param parameters: the name and value of each query parameter. A name can be repeated.
     :param notify: tells the user that the request was not handled as in Confluent's registry.
     """
 
     path: Mapping[str, str]
-    query: Mapping[str, str]
+    parameters: Sequence[tuple[str, str]]
     body: bytes
     notify: Callable[[Notice], object] = lambda notice: None
+
+    @cached_property
+    def query(self) -> dict[str, str]:
+        """The last value of each query parameter."""
+        return dict(self.parameters)
 
     @property
     def subject(self) -> str:
@@ -66,6 +72,10 @@ class Request:
             return str(UUID(self.query["guid"])) if "guid" in self.query else None
         except ValueError:
             raise RegistryError(HTTPStatus.BAD_REQUEST, "The parameter 'guid' must be a UUID.") from None
+
+    def values(self, name: str) -> list[str]:
+        """Return all the values of a query parameter."""
+        return [value for other, value in self.parameters if other == name]
 
     def flag(self, name: str) -> bool:
         """Whether a boolean query parameter is true. Python clients send the value as ``True``, so that spelling is accepted too."""

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from http import HTTPStatus
-from typing import Any, Final, TypeVar
+from typing import Any, Final, Protocol, TypeVar
 from urllib.parse import unquote_to_bytes
 
 from kafkalab.registry import settings, subjects
@@ -25,6 +25,12 @@ ROUTES: Final[dict[tuple[str, ...], dict[str, Callable[[RestApi, Request], objec
 _ALL_CONTEXTS: Final = ":*:"
 
 
+class Query(Protocol):
+    """The query string of a request, as parsed by the HTTP library."""
+
+    def multi_items(self) -> Sequence[tuple[str, str]]: ...
+
+
 def _route(method: str, *paths: str) -> Callable[[Handler], Handler]:
     def add(handler: Handler) -> Handler:
         for path in paths:
@@ -42,7 +48,7 @@ class RestApi:
         self._cluster_id = cluster_id
 
     def handle(
-        self, method: str, raw_path: bytes, query: Mapping[str, str], body: bytes, notify: Callable[[Notice], object] = lambda notice: None
+        self, method: str, raw_path: bytes, query: Query, body: bytes, notify: Callable[[Notice], object] = lambda notice: None
     ) -> object:
         """Handle a request and return the response body. A string is sent unchanged, and any other value is serialized as JSON.
 
@@ -64,8 +70,8 @@ class RestApi:
                 # An alias has its own config and mode, so those routes do not follow it.
                 if "subject" in values and "subjects" in pattern:
                     values["subject"] = self._store.read().target_of(values["subject"])
-                request = Request(values, query, body, notify)
-                _note_ignored(request, ignored_parameters(query))
+                request = Request(values, query.multi_items(), body, notify)
+                _note_ignored(request, ignored_parameters(request.query))
                 return handler(self, request)
         # Recent serializers first request /associations. When they receive this 404 response, they fall back to the subject TOPIC-key or
         # TOPIC-value.
@@ -92,6 +98,11 @@ class RestApi:
     def _list_schema_versions(self, request: Request) -> list[Json]:
         versions = _visible(request, self._versions_of_schema(request))
         return request.page([{"subject": version.subject, "version": version.version} for version in versions])
+
+    @_route("GET", "/schemas/guids/{guid}/ids")
+    def _list_schema_ids(self, request: Request) -> list[Json]:
+        # An imported schema can have several ids. Like Confluent, return one for each context, and no error for an unknown GUID.
+        return [{"context": ".", "id": version.id} for version in self._store.read().with_guid(request.path["guid"].lower())[:1]]
 
     @_route("GET", "/schemas")
     def _list_schemas(self, request: Request) -> list[Json]:
@@ -120,6 +131,12 @@ class RestApi:
     def _look_up(self, request: Request) -> Json:
         state, normalize = self._store.read(), self._normalizes(request)
         version = subjects.look_up(state, request.subject, request.content, normalize=normalize, deleted=request.flag("deleted"))
+        return self._describe(request, version)
+
+    @_route("GET", "/subjects/{subject}/metadata")
+    def _look_up_by_metadata(self, request: Request) -> Json:
+        wanted = dict(zip(request.values("key"), request.values("value"), strict=False))
+        version = subjects.latest_with_metadata(self._store.read(), request.subject, wanted, deleted=request.flag("deleted"))
         return self._describe(request, version)
 
     @_route("DELETE", "/subjects/{subject}")
@@ -177,7 +194,8 @@ class RestApi:
                 raise RegistryError(Code.VERSION_NOT_FOUND, f"Version {request.version} not found.")
         content, is_verbose = request.content, request.flag("verbose")
         try:
-            messages = list(map(str, subjects.incompatibilities(state, request.subject, content, earlier)))
+            problems = subjects.incompatibilities(state, request.subject, content, earlier, normalize=self._normalizes(request))
+            messages = list(map(str, problems))
         except RegistryError as error:
             # A verbose check gives an invalid schema as the reason for its verdict.
             if not is_verbose:

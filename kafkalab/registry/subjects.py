@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
-from kafkalab.registry.config import Config
+from kafkalab.registry.config import Config, property_of
 from kafkalab.registry.entries import (
     LATEST,
     LEVEL_FIELD,
@@ -89,7 +89,9 @@ def register(
         tolerated = ""
         if not is_import:
             content = _completed(state, subject, content)
-            if problems := incompatibilities(state, subject, _completed(state, subject, given), state.versions(subject)):
+            if problems := incompatibilities(
+                state, subject, _completed(state, subject, given), state.versions(subject), normalize=normalize
+            ):
                 raise IncompatibleSchema(subject, state.config(subject)[LEVEL_FIELD], problems)
             if Config.of(state.config(subject)).validate_new_schemas is None:
                 tolerated = violation(state, given)
@@ -114,12 +116,24 @@ def look_up(state: State, subject: str, given: Content, *, normalize: bool, dele
     raise RegistryError(Code.SCHEMA_NOT_FOUND, f"Schema not found in subject '{subject}'.")
 
 
-def incompatibilities(state: State, subject: str, content: Content, earlier: Sequence[Version]) -> list[Incompatibility]:
+def latest_with_metadata(state: State, subject: str, wanted: Mapping[str, str], *, deleted: bool) -> Version:
+    """Return the subject's newest version that has metadata with all the wanted properties."""
+    for version in reversed(state.require_versions(subject, deleted=deleted)):
+        if version.content.metadata and all(property_of(version.content, name) == value for name, value in wanted.items()):
+            return version
+    raise RegistryError(Code.SCHEMA_NOT_FOUND, f"No version of subject '{subject}' has this metadata.")
+
+
+def incompatibilities(
+    state: State, subject: str, content: Content, earlier: Sequence[Version], *, normalize: bool
+) -> list[Incompatibility]:
     """Validate a new schema and compare it with earlier versions, as the subject's config requires. The versions must be ordered oldest
     first.
     """
     config = Config.of(state.config(subject))
-    if config.validate_new_schemas and (reason := violation(state, content)):
+    # Without validateNewSchemas, do as Confluent's releases 7.4 to 7.9 do: check only the defaults, and only when normalizing.
+    is_validated = normalize if config.validate_new_schemas is None else config.validate_new_schemas
+    if is_validated and (reason := violation(state, content, check_names=bool(config.validate_new_schemas))):
         raise invalid_schema(reason)
     group = [version for version in reversed(earlier) if config.group_of(version.content) == config.group_of(content)]
     parsed = ((version.version, parse(state, version.content)) for version in group)

@@ -16,7 +16,7 @@ from kafkalab.records.formats.avro_parsing import NAMED_KINDS, definitions_in, f
 from kafkalab.records.formats.avro_types import PRIMITIVES
 from kafkalab.records.formats.schema import brief, brief_json
 from kafkalab.registry.schemas.avro_compatibility import build_schema, compare
-from kafkalab.registry.schemas.avro_validation import violations
+from kafkalab.registry.schemas.avro_validation import invalid_defaults, invalid_names
 from kafkalab.registry.schemas.base import InvalidSchema, ParsedSchema, SchemaType
 from kafkalab.registry.schemas.comparison import Comparison
 from kafkalab.registry.schemas.json_text import read_document, with_sorted_keys
@@ -48,9 +48,10 @@ class AvroSchema(ParsedSchema):
         """Return a digest that does not depend on the order of attributes, or on whether a type is referenced or written out."""
         return hashlib.sha256(write_json([self._root, self._named_types]).encode(errors="surrogatepass")).digest()
 
-    def violation(self) -> str:
+    def violation(self, *, check_names: bool = True) -> str:
         """Return the first reason why ``validateNewSchemas`` rejects this schema, or an empty string."""
-        return next(violations(self._named_types), "")
+        invalid_name = next(invalid_names(self._named_types), "") if check_names else ""
+        return invalid_name or next(invalid_defaults(self._named_types), "")
 
     def formatted(self, format_name: str) -> str:
         """Return the schema's canonical text. If ``format_name`` is ``resolved``, include the definitions of the types that the schema

@@ -23,17 +23,21 @@ _VALUE_TYPES: Final[dict[str, tuple[type, ...]]] = {
 }
 
 
-def violations(definitions: Mapping[str, dict[str, Any]]) -> Iterator[str]:
-    """Describe each invalid name and default. ``definitions`` holds the named types, which must refer to each other by full name."""
-    defaults = _Defaults(definitions)
+def invalid_names(definitions: Mapping[str, dict[str, Any]]) -> Iterator[str]:
+    """Describe each invalid name in the named types."""
     for full_name, definition in definitions.items():
-        fields = _fields_of(definition)
         symbols = definition["symbols"] if definition["type"] == "enum" else ()
-        for name in (*full_name.split("."), *symbols, *(field["name"] for field in fields)):
+        for name in (*full_name.split("."), *symbols, *(field["name"] for field in _fields_of(definition))):
             if not (name.isascii() and name.isidentifier()):
                 text = translatable("{name} in {type} is not a valid Avro name. Use only ASCII letters, digits and underscores.")
                 yield text.format(name=brief_json(name, 100), type=brief(full_name))
-        for field in fields:
+
+
+def invalid_defaults(definitions: Mapping[str, dict[str, Any]]) -> Iterator[str]:
+    """Describe each invalid default in the named types, which must refer to each other by full name."""
+    defaults = _Defaults(definitions)
+    for full_name, definition in definitions.items():
+        for field in _fields_of(definition):
             if "default" in field and not defaults.is_valid(field):
                 yield translatable("The default {default} of the field {field} does not match its type {type}.").format(
                     default=brief_json(field["default"]), field=brief(f"{full_name}.{field['name']}"), type=brief_json(field["type"], 100)

@@ -103,6 +103,19 @@ def test_validation_rejects_new_schemas_but_not_stored_or_imported_ones(api):
 
 
 @pytest.mark.expects_warnings
+def test_normalizing_rejects_an_invalid_default_unless_validation_is_off(api):
+    stored = api.register("stored", NULL_DEFAULT)
+    api.ok("PUT /config/always", {"normalize": True})
+    for path in ("subjects/a/versions?normalize=true", "subjects/always/versions"):
+        for request in (f"POST /{path}", f"POST /compatibility/{path}"):
+            assert api.error(request, NULL_DEFAULT, says="Order.amount") == 42201
+    assert api.ok("POST /subjects/stored/versions?normalize=true", NULL_DEFAULT)["id"] == stored
+    api.register("always", record("my-db.Order"))
+    api.ok("PUT /config/a", {"validateNewSchemas": False})
+    api.ok("POST /subjects/a/versions?normalize=true", NULL_DEFAULT)
+
+
+@pytest.mark.expects_warnings
 def test_an_invalid_schema_is_reported_unless_validation_is_configured(api, snapshot):
     api.lab.clear_findings()
     api.ok("PUT /config/unchecked", {"validateNewSchemas": False})

@@ -99,3 +99,24 @@ def test_a_body_can_be_in_any_unicode_encoding(api, encoding):
     body = {"schema": '{"type": "int", "doc": "Größe"}'}
     schema_id = api.register("a", json.dumps(body, ensure_ascii=False).encode(encoding))
     assert api.ok("POST /subjects/a", body)["id"] == schema_id
+
+
+def test_a_guid_leads_to_its_id(api):
+    api.register("other", record("Other"))
+    added = api.ok("POST /subjects/a/versions", record())
+    api.register("b", record())
+    assert api.ok(f"GET /schemas/guids/{added['guid']}/ids") == [{"context": ".", "id": added["id"]}]
+    assert api.ok(f"GET /schemas/guids/{uuid4()}/ids") == []
+
+
+def test_the_latest_version_with_some_metadata_is_found(api):
+    for major, region in (("1", "eu"), ("1", "us"), ("2", "eu")):
+        api.register("a", record() | {"metadata": {"properties": {"major": major, "region": region}}})
+
+    def found(query):
+        return api.ok(f"GET /subjects/a/metadata?{query}")["version"]
+
+    assert (found("key=major&value=1"), found("key=major&key=region&value=1&value=eu"), found("")) == (2, 1, 3)
+    api.ok("DELETE /subjects/a/versions/2")
+    assert (found("key=major&value=1"), found("key=major&value=1&deleted=true")) == (1, 2)
+    assert [api.error(f"GET /subjects/{subject}/metadata?key=major&value=3") for subject in "ab"] == [40403, 40401]
