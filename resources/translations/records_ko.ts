@@ -534,6 +534,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/formats/json_documents.py</name>
+    <message>
+      <source>The target of the reference {name} does not exist.</source>
+      <translation>{name} 참조의 대상이 존재하지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/formats/json_patterns.py</name>
     <message>
       <source>The pattern {pattern} is not a valid regular expression.</source>

@@ -106,14 +106,6 @@
       <source>The union in {reader} does not include the type {written}, which is used in {writer}.</source>
       <translation>{reader}의 유니온에 {writer}의 {written} 타입을 읽을 수 있는 타입이 없습니다.</translation>
     </message>
-    <message>
-      <source>The property is defined in {writer}, but {reader} does not allow it.</source>
-      <translation>이 속성은 {writer}에 정의되어 있지만 {reader}에서는 허용되지 않습니다.</translation>
-    </message>
-    <message>
-      <source>The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false).</source>
-      <translation>이 속성은 {reader}에서 제한되지만 {writer}에서는 모든 값이 허용됩니다(additionalProperties가 false가 아님).</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/registry/schemas/json_graph.py</name>
@@ -137,6 +129,10 @@
       <translation>이 속성은 {reader}에서 기본값 없는 필수 속성이지만 {writer}에서는 필수가 아닙니다.</translation>
     </message>
     <message>
+      <source>Only these values are allowed in {reader}, but {writer} has no enum or const: {values}.</source>
+      <translation>{writer}에는 enum이나 const가 없지만 {reader}에서는 다음 값만 허용됩니다: {values}.</translation>
+    </message>
+    <message>
       <source>These values are allowed in {writer}, but not in {reader}: {values}.</source>
       <translation>다음 값은 {writer}에서 허용되지만 {reader}에서는 허용되지 않습니다: {values}.</translation>
     </message>
@@ -151,6 +147,34 @@
     <message>
       <source>'{keyword}' is stricter in {reader} than in {writer}.</source>
       <translation>'{keyword}' 조건이 {writer}보다 {reader}에서 더 엄격합니다.</translation>
+    </message>
+    <message>
+      <source>Additional items are more restricted in {reader} than in {writer}.</source>
+      <translation>추가 항목에 대한 조건이 {writer}보다 {reader}에서 더 엄격합니다.</translation>
+    </message>
+    <message>
+      <source>The property is defined in {writer}, but {reader} does not allow it.</source>
+      <translation>이 속성은 {writer}에 정의되어 있지만 {reader}에서는 허용되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The item is allowed in {writer}, but not in {reader}.</source>
+      <translation>이 항목은 {writer}에서 허용되지만 {reader}에서는 허용되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The item is restricted in {reader}, but can have any value in {writer}.</source>
+      <translation>이 항목은 {reader}에서 제한되지만 {writer}에서는 모든 값이 허용됩니다.</translation>
+    </message>
+    <message>
+      <source>The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false).</source>
+      <translation>이 속성은 {reader}에서 제한되지만 {writer}에서는 모든 값이 허용됩니다(additionalProperties가 false가 아님).</translation>
+    </message>
+    <message>
+      <source>Only {reader} defines it, and rejects values that {writer} allows for it.</source>
+      <translation>{reader}에만 정의되어 있으며, {writer}에서 허용되는 값을 거부합니다.</translation>
+    </message>
+    <message>
+      <source>Only {writer} defines it, and allows values that {reader} rejects for it.</source>
+      <translation>{writer}에만 정의되어 있으며, {reader}에서 거부되는 값을 허용합니다.</translation>
     </message>
   </context>
   <context>
