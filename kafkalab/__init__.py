@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.java import JavaProgram
     from kafkalab.engine.telemetry.ledger import LedgerEntry
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
-    from kafkalab.lab.api import Lab
+    from kafkalab.host.api import Lab
     from kafkalab.lab.errors import (
         ClusterStartError,
         DataDirInUse,
@@ -84,7 +84,7 @@ _MODULES = (
     "kafkalab.engine.telemetry.rules",
     "kafkalab.analysis.ledger.statement",
     "kafkalab.lab.nodes.rule_control",
-    "kafkalab.lab.api",
+    "kafkalab.host.api",
 )
 
 # Insert this importer first, so that it takes precedence over any old package directory that an in-place upgrade has left behind.

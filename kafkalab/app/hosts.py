@@ -17,12 +17,12 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.commands.cluster import ForwardedCommands
 from kafkalab.lab.errors import ClusterStartError, HostError
 from kafkalab.lab.interface import ClusterProxy
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.child_process import ChildProcess
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from kafkalab.ui.model.core.attachment import Attachment
 
 if TYPE_CHECKING:

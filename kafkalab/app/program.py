@@ -24,13 +24,13 @@ from kafkalab.app.second_start import with_free_folder
 from kafkalab.app.session import Session
 from kafkalab.control.discovery import lab_at, why_incompatible
 from kafkalab.control.published import published_lab_at
+from kafkalab.host.remote_host import start_host_process
 from kafkalab.lab.control_options import ControlOptions
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.child_process import ChildProcess
 from kafkalab.lab.processes.collector import collecting_rarely
 from kafkalab.lab.processes.signals import end_signals
-from kafkalab.lab.remote.remote_host import start_host_process
 from kafkalab.lab.saved.entry import SavedCluster
 from kafkalab.lab.saved.library import Library
 from kafkalab.lessons.catalogue import find_lesson

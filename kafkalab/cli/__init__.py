@@ -104,7 +104,7 @@ def app(
     if (why := no_display(os.environ)) is not None:
         typer.echo(f"kafkalab app: {why}", err=True)
         raise typer.Exit(EXIT_FAILED)
-    from kafkalab.lab.remote.remote_host import start_host_process
+    from kafkalab.host.remote_host import start_host_process
 
     # Start the process that hosts the cluster now, so that it can load the engine while this process loads the UI.
     process = start_host_process() if attach is None else None

@@ -18,10 +18,10 @@ from typing import Final
 from kafkalab.cli.serve import EXIT_INVALID, run
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.containers.variables import setting_name, translate
 from kafkalab.lab.control_options import ControlOptions
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan import listeners
 from kafkalab.lab.plan.ensemble import FIRST_ZOOKEEPER_ID

@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterable
 from kafkalab.compat.replies import RELEASED_TEMPLATES
 from kafkalab.engine.common.text_files import input_lines
 from kafkalab.engine.common.texts import Translatable
+from kafkalab.host.cluster import LocalCluster
 from kafkalab.lab.commands.cluster import parse_order
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import LocalCluster
 from kafkalab.lab.nodes.rule_control import AddedRule
 
 

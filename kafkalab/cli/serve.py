@@ -21,8 +21,8 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.client.login import ADMIN, CODE_LINES, USERS, language_title, languages_for
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.errors import ClusterStartError, HostError
-from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan.listeners import OWN_TLS_LISTENER
 from kafkalab.lab.processes.collector import collect_rarely

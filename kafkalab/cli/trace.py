@@ -9,7 +9,7 @@ from typing import Final
 
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.wording import line_of
-from kafkalab.lab.host import ClusterHost
+from kafkalab.host.cluster import ClusterHost
 
 INTERVAL_S: Final = 0.1
 LINES_PER_INTERVAL_MAX: Final = 1_000

@@ -7,6 +7,10 @@ MOVED: Final = {
     "kafkalab.cli.derived_listeners": "kafkalab.lab.containers.derived_listeners",
     "kafkalab.cli.env_file": "kafkalab.lab.containers.env_file",
     "kafkalab.cli.yaml_lines": "kafkalab.lab.containers.yaml_lines",
+    "kafkalab.control.registry_app": "kafkalab.registry.app",
+    "kafkalab.control.registry_failures": "kafkalab.registry.failures",
+    "kafkalab.control.registry_service": "kafkalab.registry.service",
+    "kafkalab.control.web": "kafkalab.web",
     "kafkalab.engine.capture.batch_fields": "kafkalab.analysis.requests.batch_fields",
     "kafkalab.engine.capture.element_count": "kafkalab.analysis.requests.element_count",
     "kafkalab.engine.capture.export": "kafkalab.analysis.requests.export",
@@ -29,12 +33,15 @@ MOVED: Final = {
     "kafkalab.engine.cluster.data_folder": "kafkalab.lab.data_dir",
     "kafkalab.engine.cluster.event_log": "kafkalab.lab.watchers.event_log",
     "kafkalab.engine.cluster.findings_watch": "kafkalab.lab.watchers.findings",
+    "kafkalab.engine.cluster.host": "kafkalab.host.cluster",
     "kafkalab.engine.cluster.java_commands": "kafkalab.lab.commands.java",
-    "kafkalab.engine.cluster.lab": "kafkalab.lab.api",
+    "kafkalab.engine.cluster.lab": "kafkalab.host.api",
     "kafkalab.engine.cluster.ledger_access": "kafkalab.lab.queries.ledger",
     "kafkalab.engine.cluster.ledger_watch": "kafkalab.lab.watchers.ledger",
     "kafkalab.engine.cluster.log_commands": "kafkalab.lab.commands.logs",
     "kafkalab.engine.cluster.migration_commands": "kafkalab.lab.commands.migration",
+    "kafkalab.engine.cluster.remote": "kafkalab.host",
+    "kafkalab.engine.cluster.remote.host_facts": "kafkalab.lab.host_facts",
     "kafkalab.engine.cluster.rule_commands": "kafkalab.lab.commands.rules",
     "kafkalab.engine.cluster.single_node": "kafkalab.lab.standalone.node",
     "kafkalab.engine.cluster.single_zookeeper": "kafkalab.lab.standalone.zookeeper",
@@ -91,6 +98,10 @@ MOVED: Final = {
     "kafkalab.engine.zookeeper.server": "kafkalab.engine.zookeeper.ensemble.server",
     "kafkalab.engine.zookeeper.wire": "kafkalab.engine.zookeeper.ensemble.wire",
     "kafkalab.engine.zookeeper.zab": "kafkalab.engine.zookeeper.ensemble.zab",
+    "kafkalab.lab.api": "kafkalab.host.api",
+    "kafkalab.lab.host": "kafkalab.host.cluster",
+    "kafkalab.lab.remote": "kafkalab.host",
+    "kafkalab.lab.remote.host_facts": "kafkalab.lab.host_facts",
     "kafkalab.scenarios": "kafkalab.simulator.scenarios",
     "kafkalab.testing.baseline": "kafkalab.lab.baseline",
     "kafkalab.ui.features.map.notice_card": "kafkalab.ui.shell.parts.page_head",
@@ -201,5 +212,5 @@ MOVED: Final = {
 }
 """Maps old import paths to current paths. An entry for a package also covers its modules, unless they have their own entries."""
 
-DOCUMENTED: Final = frozenset({"kafkalab.engine.cluster", "kafkalab.engine.cluster.snapshot"})
-"""Old import paths that were documented in a release. Importing them does not emit a warning."""
+DOCUMENTED: Final = frozenset({"kafkalab.engine.cluster", "kafkalab.engine.cluster.snapshot", "kafkalab.lab.api", "kafkalab.lab.host"})
+"""Old import paths that a release documented, or that defined ``Lab`` and its base class. Importing them does not emit a warning."""

@@ -22,13 +22,13 @@ from kafkalab.control.openapi import openapi_document
 from kafkalab.control.operations import CONTROL_QUERIES, OPERATIONS, PREFIX, Operation
 from kafkalab.control.queries import ControlQueries
 from kafkalab.control.text import result_text
-from kafkalab.control.web.guards import Guard, read_body
-from kafkalab.control.web.threads import CallThreads
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.lab.arguments import SHOWN_MAX
 from kafkalab.lab.errors import HostError, RequestRejected
 from kafkalab.lab.queries.serialization import encode
 from kafkalab.version import __version__
+from kafkalab.web.guards import Guard, read_body
+from kafkalab.web.threads import CallThreads
 
 if TYPE_CHECKING:
     from kafkalab.control.service import ControlService

@@ -28,9 +28,9 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.errors import HostError, RequestRejected
+from kafkalab.lab.host_facts import HostFacts
 from kafkalab.lab.interface import ClusterProxy
 from kafkalab.lab.queries.serialization import decode_result, encode
-from kafkalab.lab.remote.host_facts import HostFacts
 from kafkalab.lab.snapshot import keys_of_host
 
 FIRST_FRAME_TIMEOUT_S: Final = 60.0

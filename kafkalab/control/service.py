@@ -13,18 +13,18 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
-from kafkalab.control.web.listener import HttpListener, bind_failure, failed_address
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.remote.host_facts import HostFacts
+from kafkalab.lab.host_facts import HostFacts
 from kafkalab.lab.reset import ClusterReset
 from kafkalab.version import __version__
+from kafkalab.web.listener import HttpListener, bind_failure, failed_address
 
 if TYPE_CHECKING:
     from kafkalab.analysis.why.history import EventHistory
     from kafkalab.client.security import ClusterAccess
     from kafkalab.engine.common.endpoints import ListenerReach
-    from kafkalab.lab.host import LocalCluster
+    from kafkalab.lab.local.cluster import BaseCluster
     from kafkalab.lab.nodes.node_supervisor import NodeSupervisor
     from kafkalab.lab.options import ClusterOptions
 
@@ -41,7 +41,7 @@ class ControlService:
 
     def __init__(
         self,
-        cluster: LocalCluster,
+        cluster: BaseCluster,
         cluster_options: ClusterOptions,
         supervisor: NodeSupervisor,
         closing: threading.Event,

@@ -24,7 +24,7 @@ from kafkalab.analysis.recording.state import FoldedState
 from kafkalab.client.security import ClusterAccess
 from kafkalab.control.stream_format import StreamMessage, encode_message
 from kafkalab.engine.telemetry.hub import HubSubscription
-from kafkalab.lab.remote.host_facts import HostFacts
+from kafkalab.lab.host_facts import HostFacts
 
 if TYPE_CHECKING:
     from kafkalab.control.service import ControlService

@@ -18,7 +18,7 @@ from kafkalab.lab.admin import CLIENT_ID
 from kafkalab.records.writing.producer import NewRecord, Producer
 
 if TYPE_CHECKING:
-    from kafkalab.lab.host import LocalCluster
+    from kafkalab.lab.local.cluster import BaseCluster
 
 
 class SeededRecord(NamedTuple):
@@ -29,7 +29,7 @@ class SeededRecord(NamedTuple):
     value: bytes
 
 
-def seed(lab: LocalCluster, topic: str, values: Iterable[str | bytes]) -> list[SeededRecord]:
+def seed(lab: BaseCluster, topic: str, values: Iterable[str | bytes]) -> list[SeededRecord]:
     """Write the values round-robin to the partitions of an existing topic. Fault injection rules do not affect these writes."""
     producer = Producer(topic, codec=0)
     records = []
@@ -44,7 +44,7 @@ def seed(lab: LocalCluster, topic: str, values: Iterable[str | bytes]) -> list[S
     return records
 
 
-def unfetched(lab: LocalCluster, records: Sequence[SeededRecord]) -> list[SeededRecord]:
+def unfetched(lab: BaseCluster, records: Sequence[SeededRecord]) -> list[SeededRecord]:
     """Return the records that were never delivered to a consumer, according to the captured requests."""
     fetches = Fetches({record.partition.topic for record in records})
     for row in lab.requests():
@@ -52,7 +52,7 @@ def unfetched(lab: LocalCluster, records: Sequence[SeededRecord]) -> list[Seeded
     return [record for record in records if record.offset not in fetches.delivered[record.partition]]
 
 
-def uncommitted(lab: LocalCluster, records: Sequence[SeededRecord], group: str | None = None) -> list[SeededRecord]:
+def uncommitted(lab: BaseCluster, records: Sequence[SeededRecord], group: str | None = None) -> list[SeededRecord]:
     """Return the records that the group has not committed or acknowledged. If no group is given, return the records that no group has
     committed or acknowledged.
     """
@@ -71,6 +71,6 @@ def furthest_positions(client: KafkaClient, groups: Iterable[str]) -> dict[Topic
     return committed
 
 
-def _client_of(lab: LocalCluster) -> KafkaClient:
+def _client_of(lab: BaseCluster) -> KafkaClient:
     properties = lab.client_environment().get("KAFKA_COMMAND_CONFIG")
     return KafkaClient(lab.bootstrap_servers, CLIENT_ID, security=ClientSecurity.of_file(properties) if properties else PLAINTEXT)

@@ -1,4 +1,4 @@
 """A schema registry that implements Confluent's REST API and stores its state in the ``_schemas`` topic.
 
-This package contains no HTTP server. In a running cluster, :mod:`kafkalab.control.registry_service` exposes the registry over HTTP.
+In a running cluster, :mod:`kafkalab.registry.service` serves the registry over HTTP.
 """

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import Final
 
-from kafkalab.lab.host import ClusterHost
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.child_process import ChildProcess
 from kafkalab.lab.processes.process_tree import ProcessTree

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.control.discovery import TOKEN_VARIABLE, URL_VARIABLE
 
 if TYPE_CHECKING:
-    from kafkalab.lab.host import LocalCluster
+    from kafkalab.host.cluster import LocalCluster
 
 BOOTSTRAP: Final = "{bootstrap}"
 

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from typing import Final
 
-from kafkalab.lab.host import ClusterHost
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.process_tree import ProcessTree
 from kafkalab.lab.processes.signals import end_signals, handle_signals

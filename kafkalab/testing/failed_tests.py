@@ -11,7 +11,7 @@ from typing import Final
 import pytest
 
 from kafkalab.analysis.recording.file import SUFFIX, RecordingError
-from kafkalab.lab.api import Lab
+from kafkalab.host.api import Lab
 from kafkalab.testing.reusable_lab import ReusableLab
 
 NAME_LENGTH_MAX: Final = 60

@@ -11,8 +11,8 @@ from contextlib import suppress
 from typing import Final
 
 from kafkalab.control.client import ControlClient
+from kafkalab.host.cluster import LocalCluster
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import LocalCluster
 
 OPEN_TIMEOUT_S: Final = 120.0
 CLOSE_TIMEOUT_S: Final = 10.0

@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
-from kafkalab.lab.api import Lab
+from kafkalab.host.api import Lab
 
 LINES_MAX: Final = 40
 FINDINGS_MAX: Final = 20

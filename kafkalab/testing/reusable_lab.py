@@ -10,12 +10,12 @@ from typing import Final
 
 from kafkalab.client.client import GROUP_KEY, TRANSACTION_KEY
 from kafkalab.engine.telemetry.ring import Cursor
-from kafkalab.lab.api import Lab
+from kafkalab.host.api import Lab
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import READY_TIMEOUT_S
 from kafkalab.lab.new_topics import NewTopic
 from kafkalab.lab.nodes.node_supervisor import RunState
 from kafkalab.lab.options import RecordOptions
+from kafkalab.lab.queries.state import READY_TIMEOUT_S
 from kafkalab.lab.reset import ClusterReset
 from kafkalab.testing.live_window import LiveWindow
 

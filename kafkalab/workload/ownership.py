@@ -23,7 +23,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import TopicKey, TopicLevel
 from kafkalab.lab.data_dir.traffic_state import TrafficState, TrafficStore
-from kafkalab.lab.host import READY_TOPIC
+from kafkalab.lab.local.readiness import READY_TOPIC
 from kafkalab.workload.programs.presets import free_name
 
 

@@ -10,8 +10,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from kafkalab.workload.status import WorkloadStatus
 
 WORKLOAD: Final = "kafkalab.workload.traffic:Workload"

@@ -21,29 +21,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lab/api.py</name>
-    <message>
-      <source>The record argument must be a file path, such as run.kafkalab, but {path!r} is a directory.</source>
-      <translation>record에는 디렉터리 {path!r} 대신 run.kafkalab 같은 파일을 지정하세요.</translation>
-    </message>
-    <message>
-      <source>Pass kafka_version as a string, such as "3.9". As a number, 3.10 would be read as 3.1.</source>
-      <translation>kafka_version은 "3.9"처럼 문자열로 지정하세요. 숫자로는 3.10이 3.1과 같습니다.</translation>
-    </message>
-    <message>
-      <source>The arguments compose_service, compose_root and kafka_defaults need compose.</source>
-      <translation>compose_service, compose_root, kafka_defaults 인수를 사용하려면 compose가 필요합니다.</translation>
-    </message>
-    <message>
-      <source>the script</source>
-      <translation>스크립트</translation>
-    </message>
-    <message>
-      <source>The Compose file defines the listeners. Remove the argument secure.</source>
-      <translation>리스너는 Compose 파일에서 정의합니다. secure 인수를 제거하세요.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/lab/arguments.py</name>
     <message>
       <source>{name} must be of type {kind}, not {value}.</source>
@@ -1700,101 +1677,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lab/host.py</name>
-    <message>
-      <source>The cluster has already been started.</source>
-      <translation>클러스터가 이미 시작되었습니다.</translation>
-    </message>
-    <message>
-      <source>Creating topic {topic!r}</source>
-      <translation>{topic} 토픽 생성</translation>
-    </message>
-    <message>
-      <source>Writing to topic {topic!r}</source>
-      <translation>{topic} 토픽에 쓰기</translation>
-    </message>
-    <message>
-      <source>Deleting topic {topic!r}</source>
-      <translation>{topic} 토픽 삭제</translation>
-    </message>
-    <message>
-      <source>The schema registry is off. Pass schema_registry=True, or call start_schema_registry().</source>
-      <translation>스키마 레지스트리가 꺼져 있습니다. schema_registry=True를 전달하거나 start_schema_registry()를 호출하세요.</translation>
-    </message>
-    <message>
-      <source>The cluster has not been started.</source>
-      <translation>클러스터가 시작되지 않았습니다.</translation>
-    </message>
-    <message>
-      <source>Broker {node} has started but is not online yet. It needs an active controller.</source>
-      <translation>브로커 {node}을(를) 시작했지만 아직 온라인이 아닙니다. 활성 컨트롤러가 필요합니다.</translation>
-    </message>
-    <message>
-      <source>Brokers cannot be removed during a migration. Finish or roll back the migration first.</source>
-      <translation>마이그레이션 중에는 브로커를 제거할 수 없습니다. 먼저 마이그레이션을 끝내거나 롤백하세요.</translation>
-    </message>
-    <message>
-      <source>Cannot add a node, because the data directory belongs to a single Apache Kafka node.</source>
-      <translation>Apache Kafka 단일 노드의 데이터 디렉터리이므로 노드를 추가할 수 없습니다.</translation>
-    </message>
-    <message>
-      <source>Node {node_id} is a {role}; only brokers have a rack.</source>
-      <translation>노드 {node_id}은(는) {role}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>Upgrading kraft.version</source>
-      <translation>kraft.version 올리기</translation>
-    </message>
-    <message>
-      <source>Adding controller {node_id}</source>
-      <translation>컨트롤러 {node_id} 추가</translation>
-    </message>
-    <message>
-      <source>Node {node_id} is a {role}; only a dedicated controller can leave the quorum.</source>
-      <translation>노드 {node_id}은(는) {role}입니다. 컨트롤러 전용 노드만 쿼럼에서 제거할 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>Removing controller {node_id}</source>
-      <translation>컨트롤러 {node_id} 제거</translation>
-    </message>
-    <message>
-      <source>Controllers cannot be added or removed while the cluster uses ZooKeeper.</source>
-      <translation>클러스터가 주키퍼를 사용하는 동안에는 컨트롤러를 추가하거나 제거할 수 없습니다.</translation>
-    </message>
-    <message>
-      <source>Cannot create a temporary directory: {error}. Free some space, or set TMPDIR to another directory.</source>
-      <translation>임시 디렉터리를 만들 수 없습니다: {error}. 공간을 확보하거나 TMPDIR을 다른 디렉터리로 설정하세요.</translation>
-    </message>
-    <message>
-      <source>The data directory {path} cannot be used: {error}. Change its permissions or choose another directory.</source>
-      <translation>{path} 데이터 디렉터리를 사용할 수 없습니다: {error}. 권한을 바꾸거나 다른 디렉터리를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Cannot write the keys to {folder}: {error}. Check the directory's owner and permissions.</source>
-      <translation>{folder} 디렉터리에 키를 쓸 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
-    </message>
-    <message>
-      <source>the cluster state is unknown</source>
-      <translation>상태를 알 수 없음</translation>
-    </message>
-    <message>
-      <source>The cluster failed to become ready: {reason}.</source>
-      <translation>클러스터를 준비할 수 없습니다: {reason}.</translation>
-    </message>
-    <message>
-      <source>The cluster is still not healthy after {seconds:.1f} s: {reason}.</source>
-      <translation>{seconds:.1f}초가 지나도 클러스터가 정상이 아닙니다: {reason}.</translation>
-    </message>
-    <message>
-      <source>Broker {node_id} is not accepting connections on {address}.</source>
-      <translation>브로커 {node_id}이(가) {address}에서 연결을 받지 않습니다.</translation>
-    </message>
-    <message>
-      <source>The disk that contains the data directory {path} is full ({size} kB free). Free some space or choose another directory.</source>
-      <translation>{path} 데이터 디렉터리의 디스크가 가득 찼습니다({size} kB 남음). 공간을 확보하거나 다른 디렉터리를 선택하세요.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/lab/java/download.py</name>
     <message>
       <source>{jar} from {host} failed checksum verification and was discarded. Try again, or check your proxy and Maven mirror.</source>
@@ -2032,6 +1914,106 @@
     <message>
       <source>{program} could not be started: {reason}</source>
       <translation>{program}을(를) 시작하지 못했습니다: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/local/cluster.py</name>
+    <message>
+      <source>The cluster has already been started.</source>
+      <translation>클러스터가 이미 시작되었습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster has not been started.</source>
+      <translation>클러스터가 시작되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Cannot write the keys to {folder}: {error}. Check the directory's owner and permissions.</source>
+      <translation>{folder} 디렉터리에 키를 쓸 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/local/directories.py</name>
+    <message>
+      <source>Cannot create a temporary directory: {error}. Free some space, or set TMPDIR to another directory.</source>
+      <translation>임시 디렉터리를 만들 수 없습니다: {error}. 공간을 확보하거나 TMPDIR을 다른 디렉터리로 설정하세요.</translation>
+    </message>
+    <message>
+      <source>The data directory {path} cannot be used: {error}. Change its permissions or choose another directory.</source>
+      <translation>{path} 데이터 디렉터리를 사용할 수 없습니다: {error}. 권한을 바꾸거나 다른 디렉터리를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The disk that contains the data directory {path} is full ({size} kB free). Free some space or choose another directory.</source>
+      <translation>{path} 데이터 디렉터리의 디스크가 가득 찼습니다({size} kB 남음). 공간을 확보하거나 다른 디렉터리를 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/local/readiness.py</name>
+    <message>
+      <source>the cluster state is unknown</source>
+      <translation>상태를 알 수 없음</translation>
+    </message>
+    <message>
+      <source>The cluster failed to become ready: {reason}.</source>
+      <translation>클러스터를 준비할 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>The cluster is still not healthy after {seconds:.1f} s: {reason}.</source>
+      <translation>{seconds:.1f}초가 지나도 클러스터가 정상이 아닙니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>Broker {node_id} is not accepting connections on {address}.</source>
+      <translation>브로커 {node_id}이(가) {address}에서 연결을 받지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Creating topic {topic!r}</source>
+      <translation>{topic} 토픽 생성</translation>
+    </message>
+    <message>
+      <source>Writing to topic {topic!r}</source>
+      <translation>{topic} 토픽에 쓰기</translation>
+    </message>
+    <message>
+      <source>Deleting topic {topic!r}</source>
+      <translation>{topic} 토픽 삭제</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/local/resizing.py</name>
+    <message>
+      <source>Broker {node} has started but is not online yet. It needs an active controller.</source>
+      <translation>브로커 {node}을(를) 시작했지만 아직 온라인이 아닙니다. 활성 컨트롤러가 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Brokers cannot be removed during a migration. Finish or roll back the migration first.</source>
+      <translation>마이그레이션 중에는 브로커를 제거할 수 없습니다. 먼저 마이그레이션을 끝내거나 롤백하세요.</translation>
+    </message>
+    <message>
+      <source>Cannot add a node, because the data directory belongs to a single Apache Kafka node.</source>
+      <translation>Apache Kafka 단일 노드의 데이터 디렉터리이므로 노드를 추가할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} is a {role}; only brokers have a rack.</source>
+      <translation>노드 {node_id}은(는) {role}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Upgrading kraft.version</source>
+      <translation>kraft.version 올리기</translation>
+    </message>
+    <message>
+      <source>Adding controller {node_id}</source>
+      <translation>컨트롤러 {node_id} 추가</translation>
+    </message>
+    <message>
+      <source>Node {node_id} is a {role}; only a dedicated controller can leave the quorum.</source>
+      <translation>노드 {node_id}은(는) {role}입니다. 컨트롤러 전용 노드만 쿼럼에서 제거할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Removing controller {node_id}</source>
+      <translation>컨트롤러 {node_id} 제거</translation>
+    </message>
+    <message>
+      <source>Controllers cannot be added or removed while the cluster uses ZooKeeper.</source>
+      <translation>클러스터가 주키퍼를 사용하는 동안에는 컨트롤러를 추가하거나 제거할 수 없습니다.</translation>
     </message>
   </context>
   <context>
@@ -2616,21 +2598,6 @@
     <message>
       <source>The cluster is not recording. Call start_recording first.</source>
       <translation>클러스터가 녹화 중이 아닙니다. 먼저 start_recording을 호출하세요.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/lab/remote/remote_host.py</name>
-    <message>
-      <source>The cluster was closed.</source>
-      <translation>클러스터가 닫혔습니다.</translation>
-    </message>
-    <message>
-      <source>The cluster process exited ({reason}).</source>
-      <translation>클러스터 프로세스가 종료되었습니다({reason}).</translation>
-    </message>
-    <message>
-      <source>The cluster has not been started.</source>
-      <translation>클러스터가 시작되지 않았습니다.</translation>
     </message>
   </context>
   <context>

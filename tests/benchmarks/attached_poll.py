@@ -13,9 +13,9 @@ from confluent_kafka.admin import AdminClient
 from confluent_kafka.cimpl import NewTopic
 
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.attached.poller import CPU_SHARE, INTERVAL_S, Poller
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from tests.support.waiting import wait_for
 
 PARTITIONS = 3

@@ -61,8 +61,8 @@ def child(*arguments: str) -> Iterator[str]:
 def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     """Start as ``kafkalab app`` does, with the sample traffic off."""
     from kafkalab.cli.imports import long_lived_imports
+    from kafkalab.host.remote_host import start_host_process
     from kafkalab.lab.options import ClusterOptions
-    from kafkalab.lab.remote.remote_host import start_host_process
 
     process = start_host_process()
     with long_lived_imports():

@@ -14,8 +14,8 @@ from typing import Any, Final
 import pytest
 
 from kafkalab.engine.server.node import KafkaNode
-from kafkalab.lab import host
-from kafkalab.lab.host import LocalCluster
+from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.local import cluster as local_cluster
 from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import WAIT_S, wait_for
 
@@ -26,7 +26,7 @@ SHORT_MS: Final = 20_000
 NODE_TIMEOUTS: Final = (SESSION_TIMEOUT, "zookeeper.session.timeout.ms", "replica.lag.time.max.ms", "controller.quorum.fetch.timeout.ms")
 KEEP_TIMEOUTS: Final = ("real_timeouts", "thorough", "oracle")
 """The slower suites wait for real failovers, and compare configs with Apache Kafka's."""
-_node_settings: Final = host.node_settings
+_node_settings: Final = local_cluster.node_settings
 
 
 def _with_long_timeouts(config: Mapping[str, str], *args: Any, **named: Any) -> dict[str, str]:
@@ -42,7 +42,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     # A hook and not a fixture, so that it also covers the setup of shared clusters.
     with pytest.MonkeyPatch.context() as patches:
         if not any(item.get_closest_marker(name) for name in KEEP_TIMEOUTS):
-            patches.setattr(host, "node_settings", _with_long_timeouts)
+            patches.setattr(local_cluster, "node_settings", _with_long_timeouts)
         return (yield)
 
 

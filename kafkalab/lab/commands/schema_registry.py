@@ -12,7 +12,7 @@ from kafkalab.lab.errors import HostError
 
 class RegistryControl(Protocol):
     """The interface for starting and stopping a schema registry. It is implemented in a higher layer,
-    :mod:`kafkalab.control.registry_service`.
+    :mod:`kafkalab.registry.service`.
     """
 
     def start(self, port: int | None, timeout_s: float) -> str: ...

@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.levels import (
     ReplicaKey,
     TopicKey,
 )
-from kafkalab.lab.api import Lab
+from kafkalab.host.api import Lab
 from kafkalab.lab.options import Isolation
 from kafkalab.lab.snapshot import NodeSnapshot
 from kafkalab.simulator.scenarios.stage import (

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from kafkalab import Lab
 from kafkalab.control.operations import OPERATIONS
-from kafkalab.control.web import listener
 from kafkalab.testing.defaults import TEST_SETTINGS
+from kafkalab.web import listener
 from tests.support.http_calls import call
 
 pytestmark = [pytest.mark.thorough, pytest.mark.expects_warnings]

@@ -23,8 +23,8 @@ from kafkalab.engine.protocol.metadata_records import (
     MetadataRecord,
 )
 from kafkalab.engine.telemetry.levels import ClockKey, GroupKey, LinksKey, RulesKey, TransactionKey
+from kafkalab.host.cluster import LocalCluster
 from kafkalab.lab.baseline import Baseline, restore
-from kafkalab.lab.host import LocalCluster
 from kafkalab.lab.nodes.node_supervisor import RunState
 from kafkalab.lab.reset import ClusterReset
 from tests.support.leaks import has_passed

@@ -11,8 +11,9 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Final
 
-from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.lab.api import Lab
+
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from kafkalab.engine.telemetry.events import NodeKilled, QuorumLeaderElected, TopicCreationFailed
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from kafkalab.simulator.run import RunSettings, run_seed
 from kafkalab.ui.language import tr_message
 from tests.support.thorough import thorough

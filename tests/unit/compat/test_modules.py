@@ -52,5 +52,7 @@ def test_documented_paths_do_not_warn():
 
 
 def test_loggers_keep_their_names():
-    assert logger_name("kafkalab.lab.host") == "kafkalab.engine.cluster.host"
+    assert logger_name("kafkalab.host.api") == "kafkalab.engine.cluster.lab"
+    assert logger_name("kafkalab.host.remote_host") == "kafkalab.engine.cluster.remote.remote_host"
+    assert logger_name("kafkalab.registry.service") == "kafkalab.control.registry_service"
     assert logger_name("kafkalab.lab.commands.cluster") == "kafkalab.engine.cluster.commands"

@@ -16,15 +16,15 @@ from kafkalab.analysis.recording.file import open_recording
 from kafkalab.control.client import ControlClient
 from kafkalab.control.discovery import running_labs
 from kafkalab.control.operations import OPERATIONS
-from kafkalab.control.web import listener
-from kafkalab.control.web.guards import BODY_BYTES_MAX
+from kafkalab.host.cluster import ClusterHost
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.interface import QUERIES
 from kafkalab.lab.new_topics import NewTopic
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from kafkalab.testing.defaults import TEST_SETTINGS
+from kafkalab.web import listener
+from kafkalab.web.guards import BODY_BYTES_MAX
 from tests.support.http_calls import call
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -7,7 +7,7 @@ import pytest
 from starlette.responses import Response
 
 from kafkalab import Lab
-from kafkalab.control.web.listener import HttpListener, failed_address
+from kafkalab.web.listener import HttpListener, failed_address
 from tests.support.http_calls import send
 
 

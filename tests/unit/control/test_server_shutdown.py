@@ -7,7 +7,7 @@ from contextlib import ExitStack, suppress
 import pytest
 from starlette.responses import Response
 
-from kafkalab.control.web.server import run_server
+from kafkalab.web.server import run_server
 
 
 @pytest.mark.parametrize("iterations", range(4))

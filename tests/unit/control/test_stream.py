@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.events import NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RulesKey
 from kafkalab.lab.errors import HostError, RequestRejected
-from kafkalab.lab.remote.host_facts import HostFacts
+from kafkalab.lab.host_facts import HostFacts
 from tests.support.waiting import wait_for
 
 

@@ -11,9 +11,9 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 from starlette.routing import Route
 
-from kafkalab.control.web import guards, server
-from kafkalab.control.web.listener import HttpListener
-from kafkalab.control.web.threads import CallThreads
+from kafkalab.web import guards, server
+from kafkalab.web.listener import HttpListener
+from kafkalab.web.threads import CallThreads
 from tests.support.http_calls import send
 from tests.support.waiting import WAIT_S
 

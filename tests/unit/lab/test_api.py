@@ -12,8 +12,8 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from kafkalab import Lab
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, PartitionChanged
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel
-from kafkalab.lab import host
 from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError, RequestRejected
+from kafkalab.lab.local import readiness
 from kafkalab.lab.plan.ports import is_port_free
 from tests.support.clients.consuming import take
 from tests.support.timeouts import expire_session
@@ -158,7 +158,7 @@ def test_operations_on_an_unknown_topic_are_rejected(monkeypatch: pytest.MonkeyP
             with pytest.raises(RequestRejected, match=r"nowhere.*: UNKNOWN_TOPIC_OR_PARTITION \(3\): .*nowhere"):
                 ask()
         # When two callers probe the same topic with a record, the second finds that the first has already cleaned up.
-        monkeypatch.setattr(host, "write_first", lambda _client, topic, _batch: lab.delete_topic(topic))
+        monkeypatch.setattr(readiness, "write_first", lambda _client, topic, _batch: lab.delete_topic(topic))
         lab.wait_until_ready(WAIT_S)
 
 

@@ -9,10 +9,10 @@ from random import Random
 import pytest
 
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel
-from kafkalab.lab import host
-from kafkalab.lab.api import Lab
+from kafkalab.host.api import Lab
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.evacuation import plan_evacuation
+from kafkalab.lab.local import resizing
 from kafkalab.lab.plan.layout import ClusterPlan, plan, with_broker, without_node
 from kafkalab.lab.plan.listeners import plan_listeners
 from tests.support.clients.steady_load import Load, check
@@ -62,7 +62,7 @@ def test_a_removal_that_a_kill_interrupts_can_be_repeated(tmp_path: Path, monkey
             with pytest.raises(HostError, match="still being moved"):
                 lab.remove_broker(1, timeout=0.1)
         else:
-            patch.setattr(host, "without_node", die)
+            patch.setattr(resizing, "without_node", die)
             with pytest.raises(HostError, match="killed"):
                 lab.remove_broker(1)
         lab.kill_all()

@@ -12,8 +12,8 @@ from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import BrokerUnfenced, ClockJumped, Event, LinkCut, LinkHealed, LinkImpaired
 from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, LinksKey, LinksLevel, LinkState
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from tests.support.fakes.fake_nodes import FakeCluster
 

@@ -29,8 +29,9 @@ from kafkalab.engine.telemetry.levels import (
     TopicKey,
     TopicLevel,
 )
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError
-from kafkalab.lab.host import MANY_LOGS, ClusterHost
+from kafkalab.lab.local.launch import MANY_LOGS
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan.ports import is_port_free
 from tests.support.fakes.fake_nodes import FakeCluster, FakeRunner
@@ -246,7 +247,7 @@ def test_a_disk_without_room_for_the_lock_is_called_full(cluster: FakeCluster, t
     def refuse(*_arguments: object) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
 
-    monkeypatch.setattr("kafkalab.lab.host.DirLock", refuse)
+    monkeypatch.setattr("kafkalab.lab.local.directories.DirLock", refuse)
     host = ClusterHost(ClusterOptions(data_dir=tmp_path), runner_factory=cluster)
     with pytest.raises(HostError, match=r"is full \(0 kB free\)\. Free some space"):
         host.start()
@@ -324,7 +325,7 @@ def test_waiting_for_brokers_does_not_scan_partitions(host: ClusterHost, monkeyp
         looked_at.update(map(type, levels))
         return "broker 1 is fenced"
 
-    monkeypatch.setattr("kafkalab.lab.host.why_unhealthy", looked)
+    monkeypatch.setattr("kafkalab.lab.local.readiness.why_unhealthy", looked)
     with pytest.raises(HostError, match="broker 1 is fenced"):
         host.wait_until_ready(timeout=0)
     assert looked_at == {BrokerKey, QuorumKey}

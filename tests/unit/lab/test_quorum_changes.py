@@ -9,7 +9,7 @@ import pytest
 from kafkalab.client.quorum import describe_quorum
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.lab.api import Lab
+from kafkalab.host.api import Lab
 from kafkalab.lab.errors import HostError
 
 QUICK = {"controller.quorum.fetch.timeout.ms": "300", "controller.quorum.election.timeout.ms": "300"}

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 import kafkalab
+from kafkalab.host.host_process import HOST_CALLS
 from kafkalab.lab.command import Call, NodeId, command, commands_of
 from kafkalab.lab.commands.cluster import COMMANDS, ForwardedCommands, call, parse_order
-from kafkalab.lab.remote.host_process import HOST_CALLS
 
 
 class Added:

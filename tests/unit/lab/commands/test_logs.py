@@ -15,9 +15,9 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.levels import ReplicaKey
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.commands.cluster import parse_order
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from tests.support.clients.administration import write
 
 Host = Lab | RemoteClusterHost

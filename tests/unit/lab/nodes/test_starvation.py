@@ -8,9 +8,9 @@ from pathlib import Path
 import psutil
 
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
+from kafkalab.host.remote_host import RemoteClusterHost
 from kafkalab.lab.nodes.starvation import LOST_MAX_MS, RECOVERY_MS, StarvationDetector
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.remote.remote_host import RemoteClusterHost
 from tests.support.fakes.recording_sink import RecordingSink
 
 

@@ -17,11 +17,11 @@ from confluent_kafka import Consumer, Producer
 from kafkalab import Lab
 from kafkalab.control.openapi import openapi_document
 from kafkalab.engine.telemetry.ring import Cursor
+from kafkalab.host.host_process import HOST_CALLS
 from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lab.interface import QUERIES, ClusterProxy
 from kafkalab.lab.processes.frames import encode_frame, read_frame
 from kafkalab.lab.queries.serialization import arguments_type, convert_arguments, decode_result, encode, result_type
-from kafkalab.lab.remote.host_process import HOST_CALLS
 from tests.support.fakes.java import java_machine
 from tests.support.waiting import wait_for
 

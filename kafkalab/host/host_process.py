@@ -1,6 +1,6 @@
 """The child process that runs a whole cluster. It is separate from the UI process, so busy nodes cannot slow down rendering.
 
-:class:`~kafkalab.lab.remote.remote_host.RemoteClusterHost` starts the child process and forwards calls to the :class:`ClusterHost` in that
+:class:`~kafkalab.host.remote_host.RemoteClusterHost` starts the child process and forwards calls to the :class:`ClusterHost` in that
 process. The child loads the engine as soon as it starts. The parent can therefore save time by starting the child first and then reading
 the cluster options.
 """
@@ -13,14 +13,14 @@ import threading
 from functools import partial
 from typing import Any, Final
 
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.host import ClusterHost
+from kafkalab.lab.host_facts import HostFacts
 from kafkalab.lab.interface import QUERIES
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.collector import collect_rarely
 from kafkalab.lab.processes.frames import RemoteCall
 from kafkalab.lab.processes.parent_link import ParentLink, parent_link
-from kafkalab.lab.remote.host_facts import HostFacts
 
 TELEMETRY_INTERVAL_S: Final = 0.025
 """The interval between telemetry messages to the parent process. It is short enough for the UI, which reads telemetry thirty times a

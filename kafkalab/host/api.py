@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, Any, Final, Self
 from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
+from kafkalab.host.cluster import ClusterHost, LocalCluster
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.commands.cluster import setting_text
 from kafkalab.lab.control_options import ControlOptions
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
+from kafkalab.lab.queries.state import READY_TIMEOUT_S
 
 _log = logging.getLogger(logger_name(__name__))
 

@@ -19,9 +19,9 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.levels import ClockKey, LinksKey, ReplicaKey, SegmentsKey, TopicKey
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
+from kafkalab.host.remote_host import RemoteClusterHost, start_host_process
 from kafkalab.lab.errors import DataDirInUse, HostError, PortInUse, RequestRejected
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.remote.remote_host import RemoteClusterHost, start_host_process
 
 QUICK = {"broker.session.timeout.ms": "1500", "broker.heartbeat.interval.ms": "300"}
 WAIT_S = 60.0
@@ -244,7 +244,7 @@ def test_parent_exit_causes_a_graceful_shutdown(tmp_path: Path) -> None:
     code = (
         "import os, sys; from pathlib import Path\n"
         "from kafkalab.lab.options import ClusterOptions\n"
-        "from kafkalab.lab.remote.remote_host import RemoteClusterHost\n"
+        "from kafkalab.host.remote_host import RemoteClusterHost\n"
         "host = RemoteClusterHost(ClusterOptions(brokers=1, controllers=1, data_dir=Path(sys.argv[1]))); host.start()\n"
         "print(host.pid, flush=True); os._exit(0)"
     )

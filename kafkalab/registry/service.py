@@ -12,13 +12,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.control.web.listener import HttpListener, bind_failure, failed_address
+from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
 from kafkalab.lab.data_dir.registry_state import RegistryState, read_registry_state, write_registry_state
 from kafkalab.lab.errors import HostError
 from kafkalab.registry.topic import TOPIC, create_if_missing
+from kafkalab.web.listener import HttpListener, bind_failure, failed_address
 
 if TYPE_CHECKING:
     from starlette.types import ASGIApp
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
     from kafkalab.registry.state import State
     from kafkalab.registry.store import Store
 
-_log = logging.getLogger(__name__)
+_log = logging.getLogger(logger_name(__name__))
 
 DEFAULT_PORT: Final = 8081
 STORE_TIMEOUT_S: Final = 20.0
@@ -163,8 +164,8 @@ class RegistryService:
         self._listener, self.url = None, ""
 
     def _load_app(self) -> ASGIApp:
-        from kafkalab.control.registry_app import create_app
-        from kafkalab.control.registry_failures import FailureReporter
+        from kafkalab.registry.app import create_app
+        from kafkalab.registry.failures import FailureReporter
         from kafkalab.registry.store import Store
 
         # Reuse the store when the listener restarts. The store may still need to find out whether an earlier write succeeded.

@@ -14,13 +14,14 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import LOOPBACK, address_text, is_loopback, is_wildcard
 from kafkalab.engine.server.bind_addresses import bind_addresses, family_of
 
 if TYPE_CHECKING:
     from starlette.types import ASGIApp
 
-_log = logging.getLogger(__name__)
+_log = logging.getLogger(logger_name(__name__))
 
 FREE_PORT_ATTEMPTS: Final = 20
 
@@ -78,7 +79,7 @@ class HttpListener:
             if any(key.fileobj is self._stop_receiver for key, _ in selector.select()):
                 return
         try:
-            from kafkalab.control.web.server import run_server
+            from kafkalab.web.server import run_server
 
             run_server(create_app(), self._sockets, self._stop_receiver)
         except Exception:

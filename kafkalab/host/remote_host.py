@@ -1,7 +1,7 @@
 """The UI process's proxy for a cluster host that runs in a child process.
 
-The proxy has the same methods and raises the same errors as :class:`kafkalab.lab.host.ClusterHost`, but it does not load the engine. The
-child process runs :mod:`kafkalab.lab.remote.host_process`. Any telemetry that the child emits before replying to a command reaches this
+The proxy has the same methods and raises the same errors as ``ClusterHost``, but it does not load the engine. The
+child process runs :mod:`kafkalab.host.host_process`. Any telemetry that the child emits before replying to a command reaches this
 process before the command returns.
 """
 
@@ -23,10 +23,10 @@ from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, Nod
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
 from kafkalab.lab.errors import HostError
+from kafkalab.lab.host_facts import HostFacts
 from kafkalab.lab.interface import ClusterProxy
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.child_process import ChildEnded, ChildProcess
-from kafkalab.lab.remote.host_facts import HostFacts
 from kafkalab.lab.snapshot import keys_of_host
 
 _log = logging.getLogger(logger_name(__name__))
@@ -37,7 +37,7 @@ KILL_WAIT_S: Final = 5.0
 
 def start_host_process() -> ChildProcess:
     """Start the child process, which loads the engine in the background."""
-    return ChildProcess("kafkalab.lab.remote.host_process")
+    return ChildProcess("kafkalab.host.host_process")
 
 
 class RemoteClusterHost(ClusterProxy):

@@ -1,0 +1,173 @@
+"""A complete local cluster: its nodes, control API and schema registry. The app, the CLI and :class:`kafkalab.Lab` all use it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from random import Random
+from typing import TYPE_CHECKING
+
+from kafkalab.client.login import ADMIN
+from kafkalab.client.security import ClusterAccess
+from kafkalab.control.service import ControlService
+from kafkalab.control.startup import start_serving
+from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.lab.errors import HostError
+from kafkalab.lab.local.resizing import ResizableCluster
+from kafkalab.lab.nodes.node_supervisor import seconds_left
+from kafkalab.lab.nodes.runner import RunnerFactory
+from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.plan.layout import (
+    ClusterPlan,
+)
+from kafkalab.lab.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
+from kafkalab.registry.service import RegistryCluster, RegistryService
+
+if TYPE_CHECKING:
+    from kafkalab.registry.state import State
+
+
+class LocalCluster(ResizableCluster):
+    """A cluster that runs on this machine. :class:`kafkalab.Lab` exposes every member without a leading underscore, so those members are
+    part of the public API.
+
+    :param has_own_process: whether the process is dedicated to the cluster.
+    :param has_window: whether the cluster is open in the desktop app. This is recorded in the data directory's lock file, where other
+        processes can read it.
+    :param on_command: called with the name of each command that the control API has run.
+    :raises HostError: if an option is invalid.
+    :raises ConfigError: if a config is unknown or has an invalid value.
+    """
+
+    def __init__(
+        self,
+        options: ClusterOptions | None = None,
+        *,
+        has_own_process: bool = False,
+        has_window: bool = False,
+        runner_factory: RunnerFactory | None = None,
+        rng: Random | None = None,
+        on_command: Callable[[str], None] = lambda name: None,
+    ) -> None:
+        super().__init__(options, has_own_process=has_own_process, has_window=has_window, runner_factory=runner_factory, rng=rng)
+        self._on_command = on_command
+        self._control: ControlService | None = None
+        self._registry: RegistryService | None = None
+
+    @property
+    def control_url(self) -> str:
+        """The base URL of the control API, or an empty string if the API is disabled."""
+        return "" if self._control is None else self._control.lab.url
+
+    @property
+    def control_token(self) -> str:
+        """The bearer token for the control API, or an empty string if the API is disabled."""
+        return "" if self._control is None else self._control.lab.token
+
+    @property
+    def schema_registry_url(self) -> str:
+        """The base URL of the schema registry, or an empty string if the registry is disabled."""
+        return "" if self._registry is None else self._registry.url
+
+    def schema_registry_config(self) -> dict[str, str]:
+        """Return the config for confluent-kafka's ``SchemaRegistryClient``. For a secure cluster, it includes the admin user's credentials.
+
+        :raises HostError: if the registry is disabled.
+        """
+        if not self.schema_registry_url:
+            raise HostError(translatable("The schema registry is off. Pass schema_registry=True, or call start_schema_registry()."))
+        config = {"url": self.schema_registry_url}
+        if passwords := self._own_registry().cluster.passwords:
+            config["basic.auth.user.info"] = f"{ADMIN}:{passwords[ADMIN]}"
+        return config
+
+    def _prepare_services(self, cluster: ClusterPlan) -> None:
+        self._prepare_registry(cluster)
+        if self._options.control is not None and self._has_sockets:
+            self._control = ControlService(
+                self,
+                self._options,
+                self._supervisor,
+                self._closing,
+                self._on_command,
+                events=self._events,
+                access=self._own_access,
+                reach=self._reach,
+                on_reset=self._own_registry().reload,
+            )
+        super()._prepare_services(cluster)
+
+    def _prepare_registry(self, cluster: ClusterPlan) -> None:
+        endpoints = [endpoint for node in cluster.brokers for endpoint in node.listeners]
+        self._registry = RegistryService(
+            RegistryCluster(
+                options=self._options,
+                cluster_id=cluster.cluster_id,
+                hub=self.hub,
+                admin=self._admin,
+                replicas=self._service_replicas,
+                advertised_hosts=frozenset(endpoint.advertised[0] for endpoint in endpoints if endpoint.advertised is not None),
+                passwords={} if self._security is None else self._security.passwords,
+            )
+        )
+        self._registry.reserve_port()
+
+    def _start_services(self) -> None:
+        if self._control is not None:
+            start_serving(self._control)
+
+    def _note_ready(self, deadline: float) -> None:
+        self._own_registry().note_ready(max(1.0, seconds_left(deadline)))
+        super()._note_ready(deadline)
+        if self._control is not None:
+            self._control.note_ready()
+
+    def _close_services(self) -> None:
+        if self._control is not None:
+            self._control.close()
+        if self._registry is not None:
+            self._registry.close()
+
+    def _loaded_schemas(self) -> State | None:
+        return None if self._registry is None else self._registry.loaded_state()
+
+    def _own_registry(self) -> RegistryService:
+        if self._registry is None:
+            raise HostError(translatable("The cluster has not been started."))
+        return self._registry
+
+
+class ClusterHost(LocalCluster):
+    """A local cluster. This class adds the internal methods that the CLI and the app need."""
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether :meth:`close` was called."""
+        return self._closing.is_set()
+
+    @property
+    def reach(self) -> tuple[ListenerReach, ...]:
+        """Describes each listener's advertised addresses and which machines can connect to it."""
+        return self._reach()
+
+    @property
+    def own_bootstrap_servers(self) -> str:
+        """The bootstrap servers for KafkaLab's own clients. These are loopback addresses, so they work without a network connection."""
+        return self._own_bootstrap_servers
+
+    @property
+    def access(self) -> ClusterAccess:
+        """The connection details for KafkaLab's built-in clients, and the files that the user's own clients need in order to connect."""
+        return self._own_access()
+
+    def restore_rules(self, rules: Iterable[Rule]) -> None:
+        """Restore previously saved fault rules, which have already been validated. The rules start out disabled, so they cannot affect any
+        request.
+        """
+        for rule in rules:
+            self._rules.add(rule, is_on=False)
+
+    def wait_until_all_gone(self, timeout: float | None = None) -> bool:
+        """Wait until all nodes have exited. Return False on timeout."""
+        return self._supervisor.wait_until_all_gone(timeout)
