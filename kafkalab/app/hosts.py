@@ -80,6 +80,8 @@ class RestartableHost(ClusterProxy):
         """Whether the user allows KafkaLab to identify client processes. This is a per-user preference, so it is not saved with the cluster
         options.
         """
+        self.removes_exited_members = False
+        """The user's preference. It applies in addition to the cluster option."""
         self._is_temporary = is_temporary
         self.failure: HostError | None = None
         """The error from the last start attempt, or None if it did not fail."""
@@ -109,8 +111,10 @@ class RestartableHost(ClusterProxy):
                 self._host.close()
             process, self._process = self._process, None
             options = self.options if self._is_temporary else with_folder(self.options)
-            if not self.may_identify_processes:
+            if not self.may_identify_processes and not options.remove_exited_members:
                 options = replace(options, identify_processes=False)
+            elif self.removes_exited_members and options.identify_processes:
+                options = replace(options, remove_exited_members=True)
             host = RemoteClusterHost(options, process=process, hub=self._hub, on_ended=lambda why: self.on_ended(why))
             self._reader.attach(self._hub)
             self._host, self.failure = host, None

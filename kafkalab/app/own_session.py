@@ -20,6 +20,7 @@ from kafkalab.app.hosts import DeferredReader, RestartableHost
 from kafkalab.app.places import folder_of
 from kafkalab.app.session import Session
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
+from kafkalab.lab.command import Call
 from kafkalab.lab.data_dir.traffic_state import TrafficState, read_traffic_state
 from kafkalab.lab.errors import DataDirInUse, HostError, PortInUse, ZooKeeperPortInUse
 from kafkalab.lab.options import ClusterOptions
@@ -28,7 +29,7 @@ from kafkalab.lab.processes.child_process import ChildProcess
 from kafkalab.lab.saved.folders import is_of_kafka
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
-from kafkalab.ui.bridge.settings import IDENTIFY_PROCESSES
+from kafkalab.ui.bridge.settings import IDENTIFY_PROCESSES, REMOVE_EXITED_MEMBERS
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.widgets.actions import Action
@@ -67,6 +68,7 @@ class DesktopApp(Session):
         super().__init__(app, switcher, settings, cluster, gateway, reader)
         self.host = host
         host.may_identify_processes = self.window.settings.flag(IDENTIFY_PROCESSES, True)
+        host.removes_exited_members = self.window.settings.flag(REMOVE_EXITED_MEMBERS, False)
         self._settings = settings
         self._socket: WindowSocket | None = None
         self._start_again = self.window.registry.add(Action("cluster.start", tr("Start the cluster"), self.start_cluster, in_palette=False))
@@ -105,6 +107,9 @@ class DesktopApp(Session):
     def _command_finished(self, result: CommandResult) -> None:
         if result.command.name == "start_cluster":
             self._cluster_started(result)
+        elif result.ok and isinstance(asked := result.command.asked, Call) and asked.name == "auto_remove_members":
+            self.host.removes_exited_members = asked.values["on"]
+            self.window.settings.put(REMOVE_EXITED_MEMBERS, asked.values["on"])
 
     def _restore_traffic(self) -> None:
         """Restore the user's demo traffic preference for this cluster. By default, demo traffic starts only on a cluster without

@@ -140,6 +140,12 @@ def _cluster_option_signature(
             "--identify/--no-identify", help="Identify local applications by process name (default). If disabled, client IDs are used."
         ),
     ] = None,
+    remove_exited_members: Annotated[
+        bool,
+        typer.Option(
+            "--remove-exited-members", help="Remove a group member as soon as its local process exits. Kafka waits for the session timeout."
+        ),
+    ] = False,
     schema_registry: Annotated[
         bool | None,
         typer.Option(

@@ -60,6 +60,7 @@ class Lab(LocalCluster):
         KRaft.
     :param zookeeper_port: the client port of the first ZooKeeper node; the others use consecutive ports. 0 picks free ports.
     :param identify_processes: if False, local processes are not looked up, and applications are named after their client ids.
+    :param remove_exited_members: remove a group member as soon as its local process exits. Kafka waits for the session timeout.
     :param control: serve the control API at :attr:`control_url`, and list the cluster in ``kafkalab ps``.
     :param control_port: the port of the control API; 0 picks a free port. Any other value implies ``control``.
     :param schema_registry: run a schema registry at :attr:`schema_registry_url`. If None, the setting last used with this data directory
@@ -95,6 +96,7 @@ class Lab(LocalCluster):
         zookeeper: int = 0,
         zookeeper_port: int = 0,
         identify_processes: bool = True,
+        remove_exited_members: bool = False,
         control: bool = False,
         control_port: int = 0,
         schema_registry: bool | None = None,
@@ -124,7 +126,7 @@ class Lab(LocalCluster):
             schema_registry = True
         if isinstance(kafka_version, float):
             raise HostError(translatable('Pass kafka_version as a string, such as "3.9". As a number, 3.10 would be read as 3.1.'))
-        check_types(HostError, bool, kafka_defaults=kafka_defaults)
+        check_types(HostError, bool, kafka_defaults=kafka_defaults, remove_exited_members=remove_exited_members)
         if not compose and (compose_service or compose_root or kafka_defaults):
             raise HostError(translatable("The arguments compose_service, compose_root and kafka_defaults need compose."))
         options = ClusterOptions(
@@ -145,6 +147,7 @@ class Lab(LocalCluster):
             zookeeper=zookeeper,
             zookeeper_port=zookeeper_port,
             identify_processes=identify_processes,
+            remove_exited_members=remove_exited_members,
             control=ControlOptions(port=control_port, source="python") if control or control_port else None,
             schema_registry=schema_registry,
             schema_registry_port=schema_registry_port,

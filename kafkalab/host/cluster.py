@@ -94,7 +94,7 @@ class LocalCluster(ResizableCluster):
                 events=self._events,
                 access=self._own_access,
                 reach=self._reach,
-                on_reset=self._own_registry().reload,
+                on_reset=self._after_reset,
             )
         super()._prepare_services(cluster)
 
@@ -128,6 +128,10 @@ class LocalCluster(ResizableCluster):
             self._control.close()
         if self._registry is not None:
             self._registry.close()
+
+    def _after_reset(self) -> None:
+        self._own_registry().reload()
+        self._reset_member_removal()
 
     def _loaded_schemas(self) -> State | None:
         return None if self._registry is None else self._registry.loaded_state()

@@ -106,6 +106,8 @@ class ClusterOptions:
     """The schema registry's default compatibility level. A level set through the REST API takes precedence."""
     identify_processes: bool = True
     """Whether local client applications are named after their processes. If False, they are named after their client ids."""
+    remove_exited_members: bool = False
+    """Whether a group member is removed as soon as its local process exits. Kafka waits for the session timeout."""
     control: ControlOptions | None = field(default_factory=ControlOptions)
     """The control API options, or None to disable the API."""
     nodes: tuple[NodeOptions, ...] = ()
@@ -153,6 +155,8 @@ class ClusterOptions:
                 release_named(self.kafka_version)
             except UnknownName as e:
                 raise HostError(*e.args) from None
+        if self.remove_exited_members and not self.identify_processes:
+            raise HostError(translatable("Exited members cannot be removed while process identification is off."))
         check_port(self.schema_registry_port or 0)
         if self.schema_registry_host is not None:
             checked_host("--schema-registry-host", self.schema_registry_host)

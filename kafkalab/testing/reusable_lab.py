@@ -70,7 +70,7 @@ class ReusableLab(Lab):
             self._reset.restore()
         except HostError:
             return False
-        self._own_registry().reload()
+        self._after_reset()
         self.capture(self._capture_bytes / 1_000_000)
         if self._recorder is not None:
             self._recorder.forget_past()

@@ -991,6 +991,22 @@
       <translation>{client}이(가) 그룹 {group}에서 나가지 않고 연결을 끊어 다음 리밸런스가 지연되었습니다.</translation>
     </message>
     <message>
+      <source>{client} exited without leaving group {group}, so a new member had to wait for its partitions.</source>
+      <translation>{client}이(가) 그룹 {group}에서 나가지 않고 종료되어 새 멤버가 파티션을 기다려야 했습니다.</translation>
+    </message>
+    <message>
+      <source>Remove member</source>
+      <translation>멤버 제거</translation>
+    </message>
+    <message>
+      <source>A Kafka Streams instance may stay in its group even after close(). In that case, its tasks are not reassigned until {setting} expires.</source>
+      <translation>Kafka Streams는 close() 뒤에도 그룹에 남을 수 있습니다. 그러면 그 태스크는 {setting} 동안 기다립니다.</translation>
+    </message>
+    <message>
+      <source>{client} exited without leaving group {group}, so KafkaLab removed it. Kafka would have waited up to {span}.</source>
+      <translation>{client}이(가) 그룹 {group}에서 나가지 않고 종료되어 KafkaLab이 제거했습니다. Kafka였다면 최대 {span} 동안 기다렸을 것입니다.</translation>
+    </message>
+    <message>
       <source>{client} was removed from group {group}: the coordinator received no heartbeat for {span}.</source>
       <translation>코디네이터가 {span} 동안 하트비트를 받지 못해 {client} 클라이언트가 {group} 그룹에서 제거되었습니다.</translation>
     </message>
@@ -1001,10 +1017,6 @@
     <message>
       <source>{client} disconnected without leaving group {group}, so its partitions were not consumed for {span}.</source>
       <translation>{client} 클라이언트가 {group} 그룹을 떠나지 않고 연결을 끊어, {span} 동안 그 파티션을 읽는 컨슈머가 없었습니다.</translation>
-    </message>
-    <message>
-      <source>A Kafka Streams instance may stay in its group even after close(). In that case, its tasks are not reassigned until {setting} expires.</source>
-      <translation>Kafka Streams는 close() 뒤에도 그룹에 남을 수 있습니다. 그러면 그 태스크는 {setting} 동안 기다립니다.</translation>
     </message>
     <message>
       <source>This problem occurred after a fault in the cluster. Increase {setting} so that the consumer stays in its group during such outages.</source>
@@ -2865,6 +2877,18 @@
     <message>
       <source>open for {span}</source>
       <translation>{span} 동안 열림</translation>
+    </message>
+    <message>
+      <source>KafkaLab removed {application} from group {group}</source>
+      <translation>KafkaLab이 그룹 {group}에서 {application} 제거</translation>
+    </message>
+    <message>
+      <source>process {pid} has exited</source>
+      <translation>프로세스 {pid} 종료됨</translation>
+    </message>
+    <message>
+      <source>Kafka would have waited up to {span}</source>
+      <translation>Kafka였다면 최대 {span} 대기</translation>
     </message>
   </context>
   <context>

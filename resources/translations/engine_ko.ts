@@ -589,6 +589,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/coordinator/group/all_groups.py</name>
+    <message>
+      <source>KafkaLab removed the member because its process had exited</source>
+      <translation>프로세스가 종료되어 KafkaLab이 멤버를 제거함</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/coordinator/group/consumer/classic_members.py</name>
     <message>
       <source>member {member} rejoined with the classic protocol</source>
@@ -745,6 +752,10 @@
     <message>
       <source>the member left the group</source>
       <translation>나감</translation>
+    </message>
+    <message>
+      <source>member {member}: {reason}</source>
+      <translation>멤버 {member}: {reason}</translation>
     </message>
     <message>
       <source>no heartbeat for {span}</source>

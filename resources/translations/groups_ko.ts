@@ -37,6 +37,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/groups/auto_removal.py</name>
+    <message>
+      <source>Remove exited members automatically</source>
+      <translation>종료된 멤버 자동 제거</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/groups/dialogs.py</name>
     <message>
       <source>The group rebalances without waiting for the session timeout. Consumers that are still running will rejoin.</source>

@@ -598,6 +598,33 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/lab/commands/exited_members.py</name>
+    <message>
+      <source>Remove exited members automatically</source>
+      <translation>종료된 멤버 자동 제거</translation>
+    </message>
+    <message>
+      <source>Stop removing exited members</source>
+      <translation>종료된 멤버 자동 제거 중지</translation>
+    </message>
+    <message>
+      <source>Remove exited members from {group}</source>
+      <translation>{group}에서 종료된 멤버 제거</translation>
+    </message>
+    <message>
+      <source>Remove exited members</source>
+      <translation>종료된 멤버 제거</translation>
+    </message>
+    <message>
+      <source>Removes the members whose local process has exited, without waiting for their sessions to expire.</source>
+      <translation>로컬 프로세스가 종료된 멤버를 세션 만료를 기다리지 않고 제거합니다.</translation>
+    </message>
+    <message>
+      <source>Removes a member as soon as its local process exits. Kafka waits for the session timeout instead.</source>
+      <translation>로컬 프로세스가 종료되는 즉시 멤버를 제거합니다. Kafka는 세션 타임아웃까지 기다립니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/lab/commands/java.py</name>
     <message>
       <source>The listeners config cannot be changed. Set the worker's port instead. The worker listens only on the loopback interface because it has access to your files.</source>
@@ -2330,6 +2357,10 @@
       <translation>격리 방식은 'thread' 또는 'process'여야 합니다. 입력한 값: {isolation!r}</translation>
     </message>
     <message>
+      <source>Exited members cannot be removed while process identification is off.</source>
+      <translation>프로세스 식별이 꺼져 있으면 종료된 멤버를 제거할 수 없습니다.</translation>
+    </message>
+    <message>
       <source>{level!r} is not a schema compatibility level, such as BACKWARD, FULL_TRANSITIVE or NONE.</source>
       <translation>{level!r} 값은 BACKWARD, FULL_TRANSITIVE, NONE 같은 스키마 호환성 수준이 아닙니다.</translation>
     </message>
@@ -2762,6 +2793,13 @@
     <message>
       <source>Stored node id {stored} doesn't match previous node id {node_id} in {path}. Each node needs its own log.dirs.</source>
       <translation>저장된 노드 ID {stored}이(가) {path}의 이전 노드 ID {node_id}과(와) 다릅니다. 노드마다 별도의 log.dirs가 필요합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/watchers/exited_members.py</name>
+    <message>
+      <source>Exited members cannot be removed while process identification is off.</source>
+      <translation>프로세스 식별이 꺼져 있으면 종료된 멤버를 제거할 수 없습니다.</translation>
     </message>
   </context>
 </TS>

@@ -7,8 +7,6 @@ from collections.abc import Callable, Mapping
 from functools import cache
 from typing import Final
 
-import psutil
-
 from kafkalab.analysis.applications.counting import RecordCounter
 from kafkalab.analysis.applications.deliveries import Deliveries
 from kafkalab.analysis.applications.requests import Sample, read_request
@@ -27,6 +25,7 @@ from kafkalab.analysis.applications.state import (
 from kafkalab.analysis.applications.summary import summarize
 from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.server.applications.owners import is_process_alive
 from kafkalab.engine.telemetry.applications import ApplicationSummary, LedgerUpdate
 from kafkalab.engine.telemetry.identity import fallback_name
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel, GroupOffsetKey, TransactionKey
@@ -45,15 +44,6 @@ the old process.
 """
 RECONNECT_MS_MAX: Final = 60_000
 """The time within which a disconnected application instance is expected to reconnect or exit."""
-
-
-def is_process_alive(pid: int) -> bool:
-    try:
-        return bool(psutil.Process(pid).status() != psutil.STATUS_ZOMBIE)
-    except psutil.NoSuchProcess:
-        return False
-    except psutil.AccessDenied:
-        return True
 
 
 class ApplicationTracker:

@@ -7,6 +7,7 @@ from typing import Final
 
 from kafkalab.engine.common.texts import counted
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
@@ -90,11 +91,20 @@ def _transaction_timed_out(event: ev.TransactionTimedOut, say: Voice) -> Words:
     )
 
 
+def _exited_member_removed(event: ExitedMemberRemoved, say: Voice) -> Words:
+    return Words(
+        say.tr("KafkaLab removed {application} from group {group}").format(application=event.application, group=event.group_id),
+        say.tr("process {pid} has exited").format(pid=event.instance),
+        say.tr("Kafka would have waited up to {span}").format(span=say.span(event.session_timeout_ms)),
+    )
+
+
 WORDINGS: Final[Wordings] = {
     ev.GroupStateChanged: Wording(_state_changed),
     RebalanceStepped: Wording(_stepped, lambda event: logging.INFO if event.removal else logging.DEBUG),
     ev.CoordinatorLoaded: Wording(_coordinator_loaded, lambda event: logging.INFO if event.groups else logging.DEBUG),
     ev.OffsetsReset: Wording(_offsets_reset),
+    ExitedMemberRemoved: Wording(_exited_member_removed),
     ev.CoordinatorStalled: Wording(_coordinator_stalled),
     ev.TransactionTimedOut: Wording(_transaction_timed_out),
 }

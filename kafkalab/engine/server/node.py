@@ -309,6 +309,10 @@ class KafkaNode:
         """The component that reports this node's activity to the ledger, which counts lost and duplicated records."""
         return self._connections.ledger
 
+    def is_connected(self, instance: str) -> bool:
+        """Whether a connection that this application instance opened is still open."""
+        return self._connections.is_connected(instance)
+
     def flush_telemetry(self) -> None:
         """Report pending metrics and captured requests now, without waiting for the next reporting interval."""
         self._clock.sample_now()

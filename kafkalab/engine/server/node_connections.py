@@ -95,6 +95,10 @@ class NodeConnections:
         for listener in self._listeners.values():
             yield from listener.connections
 
+    def is_connected(self, instance: str) -> bool:
+        """Whether a connection that this application instance opened is still open."""
+        return any(connection.info.identity.instance == instance for connection in self._accepted())
+
     def _opened(self, connection: ServerConnection) -> None:
         self.capture.opened(connection)
         self.ledger.opened(connection)

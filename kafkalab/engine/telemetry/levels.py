@@ -15,6 +15,7 @@ from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.engine.telemetry.exited_members import MemberRemovalKey, MemberRemovalLevel
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.identity import FromApplication
 from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
@@ -286,6 +287,7 @@ LevelKey = (
     | LedgerEntriesKey
     | JavaProgramKey
     | SchemaRegistryKey
+    | MemberRemovalKey
     | MigrationKey
     | MigrationDriverKey
     | zk.EnsembleKey
@@ -670,6 +672,7 @@ Level = (
     | LedgerEntriesLevel
     | JavaProgram
     | SchemaRegistryLevel
+    | MemberRemovalLevel
     | MigrationLevel
     | MigrationDriverLevel
     | zk.EnsembleLevel

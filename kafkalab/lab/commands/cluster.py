@@ -39,6 +39,7 @@ from kafkalab.lab.command import (
     commands_of,
 )
 from kafkalab.lab.commands.acls import AclCommands
+from kafkalab.lab.commands.exited_members import ExitedMemberCommands
 from kafkalab.lab.commands.java import JavaCommands
 from kafkalab.lab.commands.logs import LogCommands
 from kafkalab.lab.commands.migration import MigrationCommands
@@ -266,7 +267,9 @@ class ClientCommands(WireCommands, AclCommands):
             )
 
 
-class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationCommands, JavaCommands, SchemaRegistryCommands):
+class ClusterCommands(
+    ClientCommands, LogCommands, RuleCommands, MigrationCommands, JavaCommands, SchemaRegistryCommands, ExitedMemberCommands
+):
     """All commands for a local cluster. Each command blocks until it completes, and can be called from any thread.
 
     A failed command raises :class:`HostError` with the reason.

@@ -72,6 +72,7 @@ from kafkalab.lab.secure.folder import FOLDER_NAME, unmark_secure
 from kafkalab.lab.secure.users import set_up_access
 from kafkalab.lab.snapshot import ClusterSnapshot, build_snapshot
 from kafkalab.lab.watchers.event_log import EventLog
+from kafkalab.lab.watchers.exited_members import ExitedMembers
 from kafkalab.lab.watchers.findings import FindingsWatch
 from kafkalab.lab.watchers.ledger import LedgerWatch
 
@@ -135,6 +136,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         """False if a test supplies its own node runners, which do not open sockets."""
         runners: RunnerFactory = runner_factory or (ProcessRunner if options.isolation == "process" else NodeRunner)
         self._supervisor = NodeSupervisor(self.hub, runners, self._links, self._clocks, self._rules, self._closing)
+        self._exited_members = ExitedMembers(self.hub, self._supervisor, identifies_processes=options.identify_processes)
         self._disks = DiskControl(self._supervisor)
         self._logs = LogAccess(self._supervisor, self.hub, self._wait_for_levels)
 
@@ -161,6 +163,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
                 self.hub.emit(BrokersAbsent(at_ms=wall_ms(), node_id=-1, broker_ids=absent.broker_ids, cost=absent.cost))
         self._findings.start()
         self._ledger.start()
+        self._reset_member_removal()
         if self._has_own_process:
             watch_for_starvation(self.hub, self._closing)
         failures = launch_nodes(self._supervisor, self._gauges, cluster, self._options.isolation)
@@ -169,6 +172,9 @@ class BaseCluster(RecordedCommands, ClusterInterface):
                 self._start_services()
         if failures and not self._closing.is_set():
             raise ClusterStartError(failures)
+
+    def _reset_member_removal(self) -> None:
+        self._exited_members.switch(is_on=self._options.remove_exited_members)
 
     def _record_event(self, event: Event) -> None:
         self._events.add(event)
@@ -219,6 +225,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
             self._closed = True
             self._closing.set()
         self._close_services()
+        self._exited_members.close()
         self._event_log.is_cluster_stopping = True
         self._findings.stop()
         if self._recorder is not None:

@@ -14,6 +14,8 @@ LAYOUT_VERSION: Final = 1
 """Increment this when the docks change. A layout saved with another version is ignored."""
 IDENTIFY_PROCESSES: Final = "identify_processes"
 """The settings key that controls whether nodes look up which local process opened each connection."""
+REMOVE_EXITED_MEMBERS: Final = "remove_exited_members"
+"""The settings key that remembers whether the app's own clusters remove group members whose process has exited."""
 
 
 class WindowSettings:

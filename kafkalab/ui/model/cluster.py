@@ -17,6 +17,7 @@ from kafkalab.analysis.wording.zookeeper import hexadecimal
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.exited_members import MemberRemovalKey
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
@@ -97,6 +98,7 @@ class ClusterModel:
         self.refusals: Final[dict[lv.RefusalsKey, lv.RefusalsLevel]] = {}  # denied requests; kept after a node exits
         self.rules: tuple[RuleState, ...] = ()  # fault injection rules, in evaluation order
         self.held: Final[dict[lv.HeldKey, HeldRequest]] = {}
+        self.removes_exited_members = False
         self.schema_registry: SchemaRegistryLevel | None = None  # None while the registry is off
         self.findings: tuple[Finding, ...] = ()  # sorted with the most urgent first
         self.settings: Final[dict[tuple[str, str, str], ev.SettingChange]] = {}  # changed configs, keyed by (kind, resource, name)
@@ -500,6 +502,9 @@ class ClusterModel:
         for _, registry in kinds.of(SchemaRegistryKey):
             self.schema_registry = registry
             change.parts.add(Part.SCHEMAS)
+        for _, removal in kinds.of(MemberRemovalKey):
+            self.removes_exited_members = removal is not None and removal.is_on
+            change.parts.add(Part.GROUPS)
         for _, found in kinds.of(lv.FindingsKey):
             self.findings = () if found is None else found.findings
             change.parts.add(Part.FINDINGS)

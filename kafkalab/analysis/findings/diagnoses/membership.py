@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import math
 from collections import Counter, deque
+from dataclasses import replace
+from operator import itemgetter
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.error_catalog import MEMBERSHIP_ERRORS
@@ -18,8 +20,10 @@ from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.server.applications.owners import has_exited
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
-from kafkalab.engine.telemetry.findings import Finding, RequestId
+from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
+from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
 _LIBRARIES_SENDING_POLL_INTERVAL: Final = (JAVA, *BASED_ON_LIBRDKAFKA, KAFKA_PYTHON)
@@ -47,6 +51,11 @@ def _stopped_polling(cluster: ClusterMirror, member: SeenMember) -> bool:
         and cluster.library(member.client) in _LIBRARIES_SENDING_POLL_INTERVAL
         and member.heard_ms + HEARTBEAT_INTERVAL_MS - member.joined_ms >= member.rebalance_timeout_ms
     )
+
+
+def _session_setting(protocol: str) -> str | None:
+    """The group config that sets a member's session timeout, or None if the client sets it."""
+    return None if protocol == "classic" else f"group.{protocol}.session.timeout.ms"
 
 
 class _Removal(ClientDiagnosis):
@@ -182,7 +191,7 @@ class MissedHeartbeats(_Removal):
     explains = (*MEMBERSHIP_ERRORS, "rebalance-loop", "never-commits", "same-offset")
     advice = translatable("Check for a breakpoint, a blocked event loop or a long process pause, or increase {setting}.")
     setting = "session.timeout.ms"
-    events = (RebalanceStepped,)
+    events = (RebalanceStepped, ExitedMemberRemoved)
     SILENT_MS_MIN: Final = 2 * HEARTBEAT_INTERVAL_MS
 
     def review(self) -> None:
@@ -190,18 +199,64 @@ class MissedHeartbeats(_Removal):
         application will have exited by then.
         """
         cluster = self.cluster
+        for key, finding in self.findings.items():
+            # The action is offered again below if the member is still in its group.
+            if finding.deed is not None:
+                self.findings[key] = replace(finding, deed=None)
         for name, group in cluster.groups.items():
-            if group.state != "PreparingRebalance" or group.streams is not None:
-                continue
-            for _, member in cluster.members_of(group):
-                is_gone = member.instance_id is None and member.connection not in cluster.connections
-                if is_gone and self.SILENT_MS_MIN <= cluster.now_ms - member.heard_ms < cluster.calm_ms:
+            members = list(cluster.members_of(group))
+            # Report exited members last, because the members of one client share a finding, and only these have an action.
+            gone = [(has_exited(state.instance), state, member) for state, member in members if self._has_disconnected(member)]
+            for is_exited, state, member in sorted(gone, key=itemgetter(0)):
+                if group.state == "PreparingRebalance" and (is_exited or group.streams is None):
                     text = translatable("{client} disconnected without leaving group {group}, so the next rebalance had to wait for it.")
-                    text = text.format(client=member.client, group=name)
-                    severity = self.graded(member.client, name, is_warning=False)
-                    self.report(member.client, text, subject=name, group=name, proof=[member.heartbeat], severity=severity, advice=_CLOSE)
+                elif is_exited and state.assignment and any(other.joined_ms > member.heard_ms for _, other in members):
+                    text = translatable("{client} exited without leaving group {group}, so a new member had to wait for its partitions.")
+                else:
+                    continue
+                self.report(
+                    member.client,
+                    text.format(client=member.client, group=name),
+                    subject=name,
+                    group=name,
+                    proof=[member.heartbeat],
+                    severity=self.graded(member.client, name, is_warning=False),
+                    advice=self._advice_to_close(name),
+                    setting=_session_setting(member.protocol),
+                    deed=Deed(translatable("Remove member"), "remove_exited_members", (("group", name),)) if is_exited else None,
+                )
+
+    def _has_disconnected(self, member: SeenMember) -> bool:
+        """Whether a dynamic member has lost its connection and stayed away, although the cluster had no fault."""
+        cluster = self.cluster
+        is_gone = member.instance_id is None and member.connection not in cluster.connections and member.gone_ms == math.inf
+        return is_gone and self.SILENT_MS_MIN <= cluster.now_ms - member.heard_ms < cluster.calm_ms
+
+    def _advice_to_close(self, group: str) -> str:
+        if self.cluster.is_streams_application(group):
+            return translatable(
+                "A Kafka Streams instance may stay in its group even after close(). In that case, its tasks are not reassigned "
+                "until {setting} expires."
+            )
+        return _CLOSE
+
+    def _report_removal(self, event: ExitedMemberRemoved) -> None:
+        client, group = Client(event.application, event.client_id), event.group_id
+        text = translatable("{client} exited without leaving group {group}, so KafkaLab removed it. Kafka would have waited up to {span}.")
+        self.report(
+            client,
+            text.format(client=client, group=group, span=seconds(event.session_timeout_ms)),
+            subject=group,
+            group=group,
+            severity=self.graded(client, group, is_warning=False),
+            advice=self._advice_to_close(group),
+            setting=_session_setting(event.protocol),
+        )
 
     def on_event(self, event: Event) -> None:
+        if isinstance(event, ExitedMemberRemoved):
+            self._report_removal(event)
+            return
         for step, member in _removed_members(self.cluster, event):
             if not step.silent_ms or _stopped_polling(self.cluster, member):
                 continue
@@ -224,12 +279,7 @@ class MissedHeartbeats(_Removal):
                 continue  # Static members are expected to close without leaving the group.
             else:
                 text = translatable("{client} disconnected without leaving group {group}, so its partitions were not consumed for {span}.")
-                advice = _CLOSE
-                if self.cluster.is_streams_application(member.group):
-                    advice = translatable(
-                        "A Kafka Streams instance may stay in its group even after close(). In that case, its tasks are not reassigned "
-                        "until {setting} expires."
-                    )
+                advice = self._advice_to_close(member.group)
             self.report(
                 member.client,
                 text.format(client=member.client, group=member.group, span=seconds(step.silent_ms)),
@@ -243,7 +293,7 @@ class MissedHeartbeats(_Removal):
                     "This problem occurred after a fault in the cluster. Increase {setting} so that the consumer stays in its "
                     "group during such outages."
                 ),
-                setting=None if member.is_classic else f"group.{member.protocol}.session.timeout.ms",
+                setting=_session_setting(member.protocol),
             )
 
     def _report_no_rejoin(self, member: SeenMember) -> None:

@@ -7,6 +7,7 @@ from itertools import chain
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
@@ -60,6 +61,14 @@ class AllGroups:
         """
         if self.get(group_id) is None:
             self._classic.get_or_create(group_id)
+
+    def remove_exited_member(self, group_id: str, member_id: str) -> int | None:
+        """Make a member leave as it would have if its client had been closed. Return its session timeout, or None if nothing changed."""
+        cause = translatable("KafkaLab removed the member because its process had exited")
+        group = self.get(group_id)
+        if isinstance(group, ClassicGroup):
+            return self._classic.remove_exited(group, member_id, cause)
+        return None if group is None else self._manager_of(group).remove_exited(group, member_id, cause)
 
     # --- deletion ------------------------------------------------------------------------------
 

@@ -623,6 +623,17 @@ class ClassicGroups:
         respond({"error_code": Errors.NONE, "members": results})
         return result
 
+    def remove_exited(self, group: ClassicGroup, member_id: str, cause: str) -> int | None:
+        """Remove a dynamic member, and return its session timeout. A static member stays, because its successor replaces it at once."""
+        if (member := group.members.get(member_id)) is None or member.instance_id is not None:
+            return None
+        self._remove_member(group, member, cause)
+        self.telemetry.touch_group(group.group_id)
+        result = self._after_removal(group, translatable("member {member}: {reason}").format(member=member_name(member), reason=cause))
+        if result is not None:
+            self._context.writes.write(result)
+        return member.session_timeout_ms
+
     def _remove_member(self, group: ClassicGroup, member: ClassicMember, removal: str, silent_ms: int = 0) -> None:
         """Remove a member. If the member has a pending request, fail it with an error that tells the client to rejoin as a new member."""
         self.telemetry.member_gone(group, member.member_id, removal, silent_ms)

@@ -163,6 +163,16 @@ class GroupCoordinator:
         if member_id and len(group_id) <= GROUP_ID_BYTES_MAX and (shard := self.runtime.shards.get(self.partition_for(group_id))):
             shard.telemetry.identify(group_id, member_id, identity)
 
+    def remove_exited_member(self, group_id: str, member_id: str, instance: str) -> int | None:
+        """Remove a member, unless it was last seen in a process other than ``instance``. Return its session timeout if it was removed.
+
+        :raises ApiError: if this broker is not the group's coordinator.
+        """
+        shard = self.runtime.active_shard(self._partition_or_raise(group_id))
+        if shard.telemetry.identities.of(group_id, member_id).instance != instance:
+            return None
+        return shard.all_groups.remove_exited_member(group_id, member_id)
+
     def join_group(self, caller: Caller, request: JoinGroupRequest, respond: Respond[JoinGroupResponse.Body]) -> None:
         """Handle a JoinGroup request.
 

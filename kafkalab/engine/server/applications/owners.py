@@ -47,6 +47,20 @@ def name_of(pid: int) -> str:
         return ""
 
 
+def is_process_alive(pid: int) -> bool:
+    try:
+        return bool(psutil.Process(pid).status() != psutil.STATUS_ZOMBIE)
+    except psutil.NoSuchProcess:
+        return False
+    except psutil.AccessDenied:
+        return True
+
+
+def has_exited(instance: str) -> bool:
+    """Whether an application instance is a local process that has exited. A pid that another process has reused counts as alive."""
+    return instance.isdecimal() and not is_process_alive(int(instance))
+
+
 def search_system_table(sockets: Collection[ClientSocket]) -> dict[ClientSocket, int]:
     """Find the processes that own the sockets by reading the system-wide TCP connection table once. On macOS, this requires root."""
     try:

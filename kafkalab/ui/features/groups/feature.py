@@ -6,6 +6,7 @@ from functools import partial
 
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.ui.features.groups.auto_removal import add_auto_removal
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.facts import group_table
 from kafkalab.ui.features.groups.heading import diagnose, group_heading
@@ -89,6 +90,7 @@ def install(context: WindowContext) -> None:
     # records.
     tab.is_offered = lambda: (group := chosen()) is not None and group.is_share_type and context.cluster.attachment is None
     _GroupActions(context, chosen).register()
+    add_auto_removal(context)
 
 
 class _GroupActions:

@@ -8,6 +8,7 @@ from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QPainter, QPen
 from PySide6.QtWidgets import QStyleOptionViewItem
 
+from kafkalab.ui.features.groups.auto_removal import AutoRemovalBox
 from kafkalab.ui.features.groups.rows import COLUMNS, CURVE_COLUMN, LAG_COLUMN, WIDTHS
 from kafkalab.ui.itemmodels.roles import Index
 from kafkalab.ui.language import tr, trn
@@ -65,6 +66,9 @@ class GroupsOverview(StageView):
         )
         self.panel.table.setItemDelegateForColumn(CURVE_COLUMN, _LagCurve(context, self.panel))
         self.panel.activated.connect(lambda group: context.show_link(group.link))
+        self.auto_removal = AutoRemovalBox(context)
+        self.panel.head.addWidget(self.auto_removal)
+        self.auto_removal.follow_action()
         stage_column(self).addWidget(self.panel)
 
     def refresh(self) -> None:

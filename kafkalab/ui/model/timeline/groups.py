@@ -8,6 +8,7 @@ from typing import Final
 from kafkalab.analysis.wording.groups import generation, group_in_state
 from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.engine.telemetry.voice import Words
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.faults import NameOf
@@ -31,6 +32,7 @@ class GroupNarrator:
         self.event_writers: Final[EventWriters] = {
             ev.CoordinatorLoaded: self._coordinator_loaded,
             ev.OffsetsReset: self._offsets_reset,
+            ExitedMemberRemoved: self._exited_member_removed,
             ev.CoordinatorStalled: self._coordinator_stalled,
             ev.ConsumerProtocolRefused: self._protocol_rejected,
         }
@@ -84,6 +86,9 @@ class GroupNarrator:
             ),
             detail,
         )
+
+    def _exited_member_removed(self, event: ExitedMemberRemoved) -> None:
+        self._timeline.tell(event, "⇄", Tone.TEXT, Link.group(event.group_id))
 
     def _offsets_reset(self, event: ev.OffsetsReset) -> None:
         self._timeline.tell(event, "⇄", Tone.TEXT, Link.group(event.group_id))

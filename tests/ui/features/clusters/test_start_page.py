@@ -130,3 +130,19 @@ def test_a_copy_that_fails_leads_back_to_the_original(home: Path, monkeypatch: p
 
     monkeypatch.setattr("shutil.copystat", disk_full)
     use_program(ClusterOptions(brokers=1, controllers=1, port=0, data_dir=home / "mine"), home, script)
+
+
+@pytest.mark.thorough
+def test_the_removal_of_exited_members_is_remembered(home: Path) -> None:
+    def switch_on(user: User) -> Steps:
+        yield user.sees("Default")
+        assert not user.session.cluster.removes_exited_members
+        user.trigger("groups.auto_remove")
+        yield lambda: user.session.cluster.removes_exited_members and not user.session.gateway.under_way
+
+    def start_again(user: User) -> Steps:
+        yield user.sees("Default")
+        yield user.session.window.registry["groups.auto_remove"].isChecked
+
+    use_program(SMALL, home, switch_on)
+    use_program(SMALL, home, start_again)

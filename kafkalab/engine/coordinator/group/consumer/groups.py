@@ -231,11 +231,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
         group, instance_id = change.group, request.instance_id
         member = group.member(request.member_id) if instance_id is None else group.static_member_or_raise(instance_id, request.member_id)
         if instance_id is not None and request.member_epoch == STATIC_LEFT:
-            # A static member keeps its partitions when it leaves, because it may rejoin with a new member id before its session expires. It
-            # will rejoin with epoch 0, so reset each partition's assignment epoch to 0.
-            assigned = {topic_id: dict.fromkeys(partitions, 0) for topic_id, partitions in member.assigned.items()}
-            left = replace(member, epoch=STATIC_LEFT, assigned=assigned, revoking=NOTHING_OWNED)
-            change.put(ConsumerGroupCurrentMemberAssignmentKey(group.group_id, member.member_id), left.assignment_record())
+            self._leave_temporarily(change, member)
         else:
             self.remove_members(change, [member], translatable("member {member} left").format(member=member.name))
         body: ConsumerGroupHeartbeatResponse.Body = {
@@ -244,6 +240,19 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
             "member_epoch": request.member_epoch,
         }
         return body, translatable("member {member} left").format(member=member.name)
+
+    def _leave_temporarily(self, change: Change[ConsumerGroup], member: ConsumerMember) -> None:
+        # A static member keeps its partitions when it leaves, because it may rejoin with a new member id before its session expires. It
+        # will rejoin with epoch 0, so reset each partition's assignment epoch to 0.
+        assigned = {topic_id: dict.fromkeys(partitions, 0) for topic_id, partitions in member.assigned.items()}
+        left = replace(member, epoch=STATIC_LEFT, assigned=assigned, revoking=NOTHING_OWNED)
+        change.put(ConsumerGroupCurrentMemberAssignmentKey(change.group.group_id, member.member_id), left.assignment_record())
+
+    def _close_member(self, change: Change[ConsumerGroup], member: ConsumerMember, cause: str) -> None:
+        if member.instance_id is None:
+            self.remove_members(change, [member], cause)
+        elif member.classic is None:
+            self._leave_temporarily(change, member)
 
     def remove_members(self, change: Change[ConsumerGroup], members: Sequence[ConsumerMember], cause: str) -> None:
         """Remove members. Their partitions are redistributed in the next target assignment."""

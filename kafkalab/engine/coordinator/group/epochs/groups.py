@@ -335,6 +335,21 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         self.remove_members(change, [member], cause)
         self.append(change, answer, cause)
 
+    def remove_exited(self, group: GroupT, member_id: str, cause: str) -> int | None:
+        """Make a member leave as it would have if its client had been closed. Return its session timeout, or None if nothing changed."""
+        if (member := group.members.get(member_id)) is None or member.epoch == STATIC_LEFT:
+            return None
+        timeout_ms = self._session_timeout_ms(group, member)
+        change = Change(group)
+        self._close_member(change, member, cause)
+        errors: list[Errors] = []
+        self.append(change, errors.append, cause)
+        return timeout_ms if change.records and not any(errors) else None
+
+    def _close_member(self, change: Change[GroupT], member: MemberT, cause: str) -> None:
+        """Apply the change that a member's client requests when it closes."""
+        self.remove_members(change, [member], cause)
+
     def expire_later(self, timer: str, group: GroupT, member: MemberT, timeout_ms: int, cause: str, *, epoch: int | None = None) -> None:
         """Remove a member after a timeout. If ``epoch`` is given, the member is removed only if it is still in that epoch."""
         group_id, member_id = group.group_id, member.member_id

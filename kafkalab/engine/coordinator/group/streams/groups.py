@@ -305,13 +305,22 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         if request.shutdown_application:
             group.shutdown_requester = group.shutdown_requester or member.member_id
         if request.member_epoch == STATIC_LEFT:
-            # A static member keeps its tasks when it leaves, because it may rejoin with a new member id before its session expires. It will
-            # rejoin with epoch 0, so reset each task's assignment epoch to 0.
-            left = replace(member, epoch=STATIC_LEFT, revoking=NO_TASKS, active_since=dict.fromkeys(member.assigned.active, 0))
-            change.put(StreamsGroupCurrentMemberAssignmentKey(group.group_id, member.member_id), left.assignment_record())
+            self._leave_temporarily(change, member)
         else:
             self.remove_members(change, [member], cause)
         return {"error_code": Errors.NONE, "member_id": member.member_id, "member_epoch": request.member_epoch, "status": ()}, cause
+
+    def _leave_temporarily(self, change: Change[StreamsGroup], member: StreamsMember) -> None:
+        # A static member keeps its tasks when it leaves, because it may rejoin with a new member id before its session expires. It will
+        # rejoin with epoch 0, so reset each task's assignment epoch to 0.
+        left = replace(member, epoch=STATIC_LEFT, revoking=NO_TASKS, active_since=dict.fromkeys(member.assigned.active, 0))
+        change.put(StreamsGroupCurrentMemberAssignmentKey(change.group.group_id, member.member_id), left.assignment_record())
+
+    def _close_member(self, change: Change[StreamsGroup], member: StreamsMember, cause: str) -> None:
+        if member.instance_id is None:
+            self.remove_members(change, [member], cause)
+        else:
+            self._leave_temporarily(change, member)
 
     def remove_members(self, change: Change[StreamsGroup], members: Sequence[StreamsMember], cause: str) -> None:
         group = change.group

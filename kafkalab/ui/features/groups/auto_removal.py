@@ -1,0 +1,59 @@
+"""The switch that removes group members as soon as their process exits."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtWidgets import QCheckBox
+
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.changes.actions import add_change
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+ACTION: Final = "groups.auto_remove"
+
+
+def add_auto_removal(context: WindowContext) -> None:
+    """Add the action. Its check mark shows the cluster's state, so it stays off if the command fails."""
+
+    def show_state() -> None:
+        context.registry[ACTION].setChecked(context.cluster.removes_exited_members)
+
+    def toggle() -> None:
+        context.order(call("auto_remove_members", on=not context.cluster.removes_exited_members))
+        show_state()
+
+    add_change(
+        context,
+        Action(
+            ACTION,
+            tr("Remove exited members automatically"),
+            toggle,
+            bar="Cluster",
+            commands=["auto_remove_members"],
+            checkable=True,
+            is_offered=lambda: context.has_cluster and context.cluster.attachment is None,
+        ),
+    )
+    context.registry.refreshed.connect(show_state)
+
+
+class AutoRemovalBox(QCheckBox):
+    """A check box that mirrors the action."""
+
+    def __init__(self, context: WindowContext) -> None:
+        self._action = context.registry[ACTION]
+        super().__init__(self._action.text())
+        self._action.changed.connect(self.follow_action)
+
+    def nextCheckState(self) -> None:
+        self._action.trigger()
+
+    def follow_action(self) -> None:
+        """Copy the action's state. Call this once the box is in a layout."""
+        self.setChecked(self._action.isChecked())
+        self.setEnabled(self._action.isEnabled())
+        self.setVisible(self._action.isVisible())
+        self.setToolTip(self._action.toolTip())
