@@ -6,6 +6,7 @@ To crash the application at an exact point, such as a commit, a fault injection 
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -30,6 +31,7 @@ AUTO_COMMIT_WAIT_S: Final = 7.0
 seconds.
 """
 WRITE_WAIT_S: Final = 2.0
+ACKNOWLEDGMENT_WAIT_S: Final = 0.5
 DISCONNECT_WAIT_S: Final = 10.0
 UNTIL_REMOVED_MS: Final = 3_600_000
 LEAVE_EPOCH: Final = -1
@@ -75,7 +77,40 @@ def _crash_at_commit(testbed: Testbed, baseline: Run, *, is_applied: bool) -> Sc
         host.flush_telemetry()
     elif not is_applied and "Produce" in baseline.apis:
         yield from wait_until(lambda: "Produce" in testbed.progress.apis or testbed.instances.poll() is not None, WRITE_WAIT_S)
-    yield from _crash(testbed, f"just {'after' if is_applied else 'before'} {describe_request(row)} took effect")
+    yield from _kill(testbed)
+    # Receive the dead application's last requests, including the commit.
+    testbed.host.flush_telemetry()
+    yield
+    expected = baseline.output_behind_commits if is_applied else {}
+    # The first commit is often safe even if later ones are not, for example in a worker pool.
+    needs_second_crash = expected and testbed.order.topic_behind_commits(expected) is None
+    testbed.order.forget_uncommitted_writes(expected)
+    moment = f"just {'after' if is_applied else 'before'} {describe_request(row)} took effect"
+    yield from _restart(testbed, f"The application was killed {moment}, and restarted.")
+    if needs_second_crash and testbed.progress.resumed_ms is not None:
+        yield from _crash_at_early_commit(testbed, baseline)
+
+
+def _crash_at_early_commit(testbed: Testbed, baseline: Run) -> Script:
+    """Crash the application when it has committed a record whose output is still missing. Commits are not held, because that would give the
+    output time to catch up.
+    """
+    order, expected = testbed.order, baseline.output_behind_commits
+    testbed.feed.release(Stage.AFTER_FAULT)
+    testbed.needs_current_rows = True
+    deadline = time.monotonic() + baseline.duration_s + testbed.time_limit_s
+    while not order.has_written(expected) and time.monotonic() < deadline:
+        if order.topic_behind_commits(expected):
+            # Stop further writes, and let those that the brokers have already accepted finish.
+            testbed.host.add_rule("Produce", hold=True)
+            yield from wait_until(lambda: not order.topic_behind_commits(expected), ACKNOWLEDGMENT_WAIT_S)
+            if topic := order.topic_behind_commits(expected):
+                yield from _kill(testbed)
+                yield from _restart(testbed, f"{testbed.description} It was killed again when a commit was ahead of its output to {topic}.")
+                break
+            testbed.host.clear_rules()
+        yield
+    testbed.needs_current_rows = False
 
 
 def _release_plain_fetches(testbed: Testbed) -> None:
@@ -101,10 +136,11 @@ def _crash_during_write(testbed: Testbed, baseline: Run) -> Script:
     # acknowledgments will commit at this point.
     patience_s = AUTO_COMMIT_WAIT_S if baseline.commit_apis else WRITE_WAIT_S
     yield from wait_until(lambda: has_committed() or testbed.instances.poll() is not None, patience_s)
-    yield from _crash(testbed, f"while {describe_request(write)} was in flight")
+    yield from _kill(testbed)
+    yield from _restart(testbed, f"The application was killed while {describe_request(write)} was in flight, and restarted.")
 
 
-def _crash(testbed: Testbed, moment: str) -> Script:
+def _kill(testbed: Testbed) -> Script:
     host = testbed.host
     testbed.instances.kill()
     # Keep the fault rule until the brokers notice the disconnect and discard the held requests. Removing the rule earlier would let the
@@ -112,8 +148,11 @@ def _crash(testbed: Testbed, moment: str) -> Script:
     host.flush_telemetry()
     yield from wait_until(lambda: not host.held(), DISCONNECT_WAIT_S)
     host.clear_rules()
+
+
+def _restart(testbed: Testbed, description: str) -> Script:
     _expire_sessions(testbed.client)
-    testbed.trigger(f"The application was killed {moment}, and restarted.")
+    testbed.trigger(description)
     testbed.instances.start()
     yield from wait_until(lambda: testbed.progress.resumed_ms, testbed.time_limit_s)
 

@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from enum import IntEnum
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import partitions_of
@@ -29,6 +29,13 @@ WRITE_TIMEOUT_S: Final = 120.0
 
 ExtraRecord = Callable[[Feed], NewRecord]
 """A function that builds an extra record to inject into an input topic as part of a fault."""
+
+
+class FedRecord(NamedTuple):
+    """Identifies an input record."""
+
+    topic: str
+    number: int
 
 
 class Stage(IntEnum):
@@ -57,7 +64,7 @@ class FiniteFeed:
 
     def __init__(self, host: ClusterHost, feeds: Sequence[Feed]) -> None:
         create_missing(host, [NewTopic(feed.topic) for feed in feeds])
-        self._feeds = feeds
+        self.feeds = feeds
         self._closing = threading.Event()
         self._client = KafkaClient(
             host.own_bootstrap_servers, CLIENT_ID, timeout_s=WRITE_TIMEOUT_S, cancel=self._closing, security=host.access.security
@@ -92,7 +99,7 @@ class FiniteFeed:
 
     def insert(self, extra: ExtraRecord) -> None:
         """Write one extra record to the partition of each input topic's first record, after the records that are already queued."""
-        for feed in self._feeds:
+        for feed in self.feeds:
             partition = TopicPartition(feed.topic, feed.partition(0, len(self.partitions[feed.topic])))
             self._writes.append(self._writer.submit(self._write, partition, [extra(feed)]))
 
@@ -103,7 +110,7 @@ class FiniteFeed:
 
     def _write_stage(self, stage: Stage, interval_s: float) -> None:
         for index in range(ROUNDS_PER_STAGE):
-            for feed in self._feeds:
+            for feed in self.feeds:
                 numbers = numbers_in(feed, stage)
                 size = math.ceil(len(numbers) / ROUNDS_PER_STAGE)
                 self._write_round(feed, numbers[index * size : (index + 1) * size])

@@ -103,6 +103,7 @@ class Progress:
     def strike(self, row: Row | None, at_ms: float) -> None:
         """Record that a fault has interrupted a request. If ``row`` is None, the fault interrupted the whole application."""
         self.struck, self.struck_ms, self._subjects = row, at_ms, set(subjects_of(row) if row else ())
+        self.resumed_ms = None
 
     def take(self, row: Row) -> None:
         """Process a completed request."""

@@ -9,6 +9,7 @@ from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.testing.audit.comparison import RunRecords
 from kafkalab.testing.audit.counts import Counts
 from kafkalab.testing.audit.instances import ShellResult
+from kafkalab.testing.audit.output_order import ExpectedOutput
 from kafkalab.testing.audit.progress import Work
 
 
@@ -49,6 +50,8 @@ class Run:
     """The records that the application read and wrote. None if the audit does not compare records, or if the application never stopped
     writing.
     """
+    output_behind_commits: ExpectedOutput = field(default_factory=dict)
+    """The output of a baseline run in which a commit came before the output that it stands for. Empty for any other run."""
     verification: ShellResult | None = None
     applications: tuple[ApplicationSummary, ...] = ()
     findings: tuple[Finding, ...] = ()

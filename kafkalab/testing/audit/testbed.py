@@ -12,6 +12,7 @@ from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
 from kafkalab.lab.host import ClusterHost
 from kafkalab.testing.audit.finite_feed import ROUND_INTERVAL_S, FiniteFeed, Stage
 from kafkalab.testing.audit.instances import Instances
+from kafkalab.testing.audit.output_order import OutputOrder
 from kafkalab.testing.audit.progress import Progress, subjects_of
 
 Script = Iterator[None]
@@ -32,6 +33,7 @@ class Testbed:
     client: KafkaClient
     instances: Instances
     feed: FiniteFeed
+    order: OutputOrder
     time_limit_s: float
     progress: Progress = field(default_factory=Progress)
     rows: Sequence[Row] = ()
@@ -46,6 +48,8 @@ class Testbed:
     """True once the code that injects the fault has stopped waiting for a request to trigger it. From then on, that code must enforce its
     own timeouts.
     """
+    needs_current_rows: bool = False
+    """Whether ``rows`` must include the requests that the brokers have not reported by themselves yet."""
     description: str = ""
     """A description of the injected fault. Empty until the fault has been triggered."""
 

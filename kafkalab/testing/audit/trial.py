@@ -16,6 +16,7 @@ from kafkalab.testing.audit.feed import feeding
 from kafkalab.testing.audit.finite_feed import FiniteFeed
 from kafkalab.testing.audit.instances import Instances, Interrupted, run_shell
 from kafkalab.testing.audit.output import OutputTail
+from kafkalab.testing.audit.output_order import OutputOrder
 from kafkalab.testing.audit.plans import NO_FAULT, AuditSetup, TrialPlan
 from kafkalab.testing.audit.runs import Run
 from kafkalab.testing.audit.testbed import Testbed, now_ms
@@ -74,6 +75,8 @@ def _run_application(
         feed = stack.enter_context(closing(FiniteFeed(host, setup.finite_feeds)))
         output = stack.enter_context(closing(OutputTail()))
         instances = stack.enter_context(closing(Instances(cluster, setup.command, setup.templates, output.descriptor)))
-        testbed = Testbed(host=host, client=client, instances=instances, feed=feed, time_limit_s=setup.time_limit_s)
+        testbed = Testbed(
+            host=host, client=client, instances=instances, feed=feed, order=OutputOrder(feed), time_limit_s=setup.time_limit_s
+        )
         run = Watch(setup, plan, testbed, cluster_started_ms, interrupted).run()
     return replace(run, output=output.text)

@@ -61,7 +61,7 @@ class Watch:
             self._pause()
             has_exited = instances.poll() is not None
             try:
-                self._advance(sync=has_exited)
+                self._advance(sync=has_exited or self._testbed.needs_current_rows)
             except NotApplicable as obstacle:
                 return self._result(None, str(obstacle))
             # Check again, because the code that injects the fault may have restarted the instance that exited.
@@ -101,6 +101,7 @@ class Watch:
         testbed.rows = (*finished, *history.unfinished)
         for row in finished:
             self._tracker.take(row)
+            testbed.order.take(row)
         testbed.is_consuming = testbed.is_consuming or self._is_ready_for_input()
         next(self._script, None)
         for row in finished:
@@ -221,6 +222,8 @@ class Watch:
         progress, host, ended_ms = self._progress, self._testbed.host, now_ms()
         strike = self._fault_result(self._plan, ended_ms) if self._plan and self._testbed.description and not obstacle else None
         records = None if obstacle else self._final_records(status)
+        order = self._testbed.order
+        output = order.output(records.outputs) if records and self._plan is None else {}
         if status is not None:
             host.mark_applications_exited()
         return Run(
@@ -237,6 +240,7 @@ class Watch:
             strike=strike,
             obstacle=obstacle,
             records=records,
+            output_behind_commits=output if order.has_committed_early(output) else {},
             applications=tuple(host.applications()),
             findings=tuple(host.findings()),
             counts=counts_of(host),

@@ -44,6 +44,7 @@ class Pair(NamedTuple):
 
 PAIRS = (
     Pair("python/early_commit.py", "crash-after-commit", r"matched by key, \d+ missing \(e.g. key \d"),
+    Pair("python/worker_pool.py", "crash-after-commit", r"killed again(.*\n)+.* 1 missing \(e.g. key 20\)", (*FEED, "--time-limit", "40")),
     Pair("python/ignored_timeout.py", "killed-leader", r"of 60, matched by count, \d+ missing", (*JOB, *SLOW_FAILOVER)),
     Pair("python/offsets_outside_transaction.py", "crash-before-commit", "Topic invoices has 1 duplicate", (*FEED, *EXACTLY_ONCE)),
     Pair("python/double_charge.py", "duplicate-record", r"verify \| 37 charges for 36 orders", (*FEED, "--verify", VERIFY)),
