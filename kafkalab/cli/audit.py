@@ -46,7 +46,8 @@ def audit(
         typer.Option(
             "--fault",
             metavar="NAME,…",
-            help="Faults to inject, such as lost-response, or all. The default omits malformed-record and tombstone. Can be repeated.",
+            help="Faults to inject, such as lost-response, default or all. The default omits rejected-write, malformed-record and "
+            "tombstone. Can be repeated.",
         ),
     ] = None,
     feed: Annotated[

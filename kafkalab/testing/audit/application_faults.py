@@ -151,13 +151,13 @@ def _kill(testbed: Testbed) -> Script:
 
 
 def _restart(testbed: Testbed, description: str) -> Script:
-    _expire_sessions(testbed.client)
+    expire_sessions(testbed.client)
     testbed.trigger(description)
     testbed.instances.start()
     yield from wait_until(lambda: testbed.progress.resumed_ms, testbed.time_limit_s)
 
 
-def _expire_sessions(client: KafkaClient) -> None:
+def expire_sessions(client: KafkaClient) -> None:
     """Remove the killed application's consumers from their groups now, instead of waiting for their sessions to time out."""
     for group in list_groups(client):
         name = group.group_id

@@ -17,6 +17,7 @@ from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost
 from kafkalab.testing.audit.application_faults import APPLICATION_FAULTS, ApplicationFault
+from kafkalab.testing.audit.rejected_write import REJECTED_WRITE
 from kafkalab.testing.audit.testbed import Script, Testbed, describe_request
 
 OUTAGE_FEED_INTERVAL_S: Final = 1.0
@@ -139,20 +140,23 @@ FAULTS: Final = (
 )
 FORMER_NAMES: Final = {name: former for former, name in ALIASES.items()}
 """The names that earlier releases used. ``--fault`` accepts them, and reports keep them beside the current names."""
-ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *APPLICATION_FAULTS)
+ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *APPLICATION_FAULTS, REJECTED_WRITE)
 DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *(fault for fault in APPLICATION_FAULTS if not fault.adds_bad_record))
+"""A new fault must not be added here, because an audit that passes in one release must pass in the next."""
 
 
 def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_FAULTS) -> tuple[AnyFault, ...]:
     """Parse lists of fault names, such as ``lost-response,killed-leader``. Returns the faults in their standard order, or the default set
-    if no names are given.
+    if no names are given. The name ``default`` stands for that set.
 
     :raises ValueError: for an unknown name.
     """
-    known = [*(fault.name for fault in ALL_FAULTS), "all"]
+    known = [*(fault.name for fault in ALL_FAULTS), "default", "all"]
     names = [name.strip() for text in texts for name in text.split(",")]
     names = [ALIASES.get(name, name) for name in names]
     for name in names:
         if name not in known:
             raise ValueError(f"Unknown fault {name!r}. Did you mean {nearest(name, known)}? Valid faults: {', '.join(known)}.")
+    if "default" in names:
+        names += [fault.name for fault in default]
     return tuple(fault for fault in ALL_FAULTS if fault.name in names or "all" in names) or default

@@ -81,6 +81,7 @@ class Progress:
         self.commit_apis: set[str] = set()
         self.transactional_ids: set[str] = set()
         self.has_acknowledged_produce = False
+        self.written_topics: set[str] = set()
         self.first_ms: dict[Work, float] = {}
         self.last_ms: dict[Work, float] = {}
         self.struck: Row | None = None
@@ -105,6 +106,10 @@ class Progress:
         self.struck, self.struck_ms, self._subjects = row, at_ms, set(subjects_of(row) if row else ())
         self.resumed_ms = None
 
+    def accept_any_subject(self) -> None:
+        """Consider the interrupted operation resumed when it succeeds for any partition or group."""
+        self._subjects.clear()
+
     def take(self, row: Row) -> None:
         """Process a completed request."""
         self.has_connected = True
@@ -122,6 +127,8 @@ class Progress:
             if self.resumed_ms is None and (not self._subjects or not self._subjects.isdisjoint(subjects_of(row))):
                 self.resumed_ms = at_ms
         self.apis.add(row.api)
+        if work is Work.PRODUCE:
+            self.written_topics.update(row.topics)
         self.has_acknowledged_produce |= work is Work.PRODUCE and row.delivery is not Delivery.NOT_EXPECTED
         self.first_ms.setdefault(work, at_ms)
         self.last_ms[work] = max(at_ms, self.last_ms.get(work, 0.0))

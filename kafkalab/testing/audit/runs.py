@@ -42,6 +42,7 @@ class Run:
     apis: frozenset[str] = frozenset()
     commit_apis: frozenset[str] = frozenset()
     has_acknowledged_produce: bool = False
+    written_topics: frozenset[str] = frozenset()
     steady_work: frozenset[Work] = frozenset()
     strike: Strike | None = None
     obstacle: str = ""

@@ -50,6 +50,8 @@ class Testbed:
     """
     needs_current_rows: bool = False
     """Whether ``rows`` must include the requests that the brokers have not reported by themselves yet."""
+    on_exit: Callable[[int], None] | None = None
+    """Called with the status when the application exits by itself. The run continues if the callback restarts the application."""
     description: str = ""
     """A description of the injected fault. Empty until the fault has been triggered."""
 

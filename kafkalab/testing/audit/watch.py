@@ -64,6 +64,8 @@ class Watch:
                 self._advance(sync=has_exited or self._testbed.needs_current_rows)
             except NotApplicable as obstacle:
                 return self._result(None, str(obstacle))
+            if has_exited and self._testbed.on_exit is not None and (status := instances.poll()) is not None:
+                self._testbed.on_exit(status)
             # Check again, because the code that injects the fault may have restarted the instance that exited.
             if has_exited and (status := instances.poll()) is not None:
                 return self._result(status)
@@ -234,6 +236,7 @@ class Watch:
             apis=frozenset(progress.apis),
             commit_apis=frozenset(progress.commit_apis),
             has_acknowledged_produce=progress.has_acknowledged_produce,
+            written_topics=frozenset(progress.written_topics),
             # If the input is finite, the application eventually goes idle, so a lack of requests is not a failure. The audit compares the
             # records instead, to determine whether processing continued after the fault.
             steady_work=frozenset() if self._feed.partitions else progress.steady_work(ended_ms),

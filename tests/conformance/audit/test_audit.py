@@ -83,6 +83,18 @@ consumer.subscribe(["orders"])
 for _ in range(150):
     assert consumer.poll().key() is None
 """
+HANDLES_A_FAILED_WRITE = """
+import os, sys
+from confluent_kafka import Producer
+producer = Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "retries": 0})
+errors = []
+producer.produce("orders", b"first", on_delivery=lambda error, _: errors.append(error))
+producer.flush()
+if any(errors) and sys.argv[1] == "dead letter":
+    producer.produce("failed-orders", b"first")
+    producer.flush()
+sys.exit(any(errors) and sys.argv[1] == "exits")
+"""
 SLEEPS = """
 import os, pathlib, signal, subprocess, sys, time
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
@@ -251,6 +263,17 @@ def test_the_guide_finds_the_bug_and_fixes_it(tmp_path: Path) -> None:
     more_faults = ("--fault", "failed-commit,crash-before-commit", "--jobs", "3")
     _, cases = audited(tmp_path / "fixed", 1, *more_faults, *arguments, script.replace(commit, "") + commit)
     assert verdicts(cases, "recovered") == {"crash-after-commit", "crash-before-commit"} and verdicts(cases, "failed") == {"failed-commit"}
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize(
+    ("behavior", "status", "verdict"), [("exits", 0, "recovered"), ("ignores", 1, "failed"), ("dead letter", 3, "not applicable")]
+)
+def test_a_job_must_not_claim_success_after_a_rejected_write(tmp_path: Path, behavior: str, status: int, verdict: str) -> None:
+    options = ("--brokers", "1", "--topic", "orders:6", "--topic", "failed-orders", "--watch", "100", "--fault", "rejected-write")
+    text, cases = audited(tmp_path, status, *options, "--", sys.executable, "-c", HANDLES_A_FAILED_WRITE, behavior)
+    assert cases["rejected-write"]["verdict"] == verdict, text
 
 
 @pytest.mark.thorough

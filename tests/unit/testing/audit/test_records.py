@@ -185,5 +185,7 @@ def test_the_stages_cover_the_feed(size: int) -> None:
     assert [number for stage in Stage for number in numbers_in(Feed("orders", records=size), stage)] == list(range(size))
 
 
-def test_bad_records_are_fed_only_on_request() -> None:
-    assert {fault.name for fault in faults_named(["all"]) if fault not in faults_named([])} == {"malformed-record", "tombstone"}
+def test_optional_faults_are_injected_only_on_request() -> None:
+    optional = {fault.name for fault in faults_named(["all"]) if fault not in faults_named([])}
+    assert optional == {"malformed-record", "tombstone", "rejected-write"}
+    assert faults_named(["default,rejected-write"]) == (*faults_named([]), *faults_named(["rejected-write"]))

@@ -17,12 +17,16 @@ await consumer.connect();
 const newProducer = () => kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner, retry: { retries: 0 } });
 let producer = newProducer();
 
+export async function sendOnce(record) {
+  await producer.connect();
+  return await producer.send(record);
+}
+
 // After a timeout, KafkaJS retries on the same connection even if that connection is dead, so each retry uses a new producer.
 export async function send(record) {
   for (;;) {
     try {
-      await producer.connect();
-      return await producer.send(record);
+      return await sendOnce(record);
     } catch (error) {
       console.error("Retrying:", error.message);
       producer.disconnect().catch(console.error);
