@@ -9,6 +9,7 @@ from contextlib import closing
 from dataclasses import replace
 
 from kafkalab.testing.audit.comparison import Expectation, Reference, reference_from
+from kafkalab.testing.audit.explanations import with_library_note
 from kafkalab.testing.audit.faults import AnyFault, Fault
 from kafkalab.testing.audit.instances import Interrupted
 from kafkalab.testing.audit.plans import NO_FAULT, AuditSetup, TrialPlan
@@ -80,7 +81,8 @@ class _Auditor:
         elif obstacle := fault.obstacle(baseline):
             return Case(fault.name, AuditVerdict.NOT_APPLICABLE, obstacle)
         plan = TrialPlan(fault, api or "", baseline, reference)
-        return check_records(self._setup, plan, judge(fault, self._run(self._setup, fault.name, plan), baseline))
+        case = check_records(self._setup, plan, judge(fault, self._run(self._setup, fault.name, plan), baseline))
+        return with_library_note(case, baseline.apis)
 
     def _retry_with_endless_feed(self) -> Case:
         """Check only recovery from now on. The application may have failed because it needs more records, or cannot read text keys."""

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import math
 import threading
+import time
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -78,6 +79,8 @@ class FiniteFeed:
         false.
         """
         self.topics_with_own_keys = {feed.topic for feed in feeds if any(key is not None for key in feed.keys)}
+        self.started_ms: dict[Stage, float] = {}
+        """When the writing of each stage began, on the monotonic clock."""
         self.released = 0 if feeds else len(Stage)
         """How many of the three input stages (before, during and after the fault) have been queued for writing."""
 
@@ -109,6 +112,7 @@ class FiniteFeed:
         self._client.close()
 
     def _write_stage(self, stage: Stage, interval_s: float) -> None:
+        self.started_ms[stage] = time.monotonic() * 1000
         for index in range(ROUNDS_PER_STAGE):
             for feed in self.feeds:
                 numbers = numbers_in(feed, stage)

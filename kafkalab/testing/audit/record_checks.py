@@ -58,6 +58,9 @@ def check_repeatability(setup: AuditSetup, baseline: Case, records: RunRecords, 
         else:
             baseline = baseline.amended(baseline.verdict, advice)
     baseline = replace(baseline, comparisons=reference.compare(records))
+    # A --verify command that passed shows that the work was done.
+    if baseline.run is not None and baseline.run.stall and not setup.verify:
+        doubts.append(f"{baseline.run.stall} If it is only slow, increase --watch.")
     if doubts and setup.requires_comparison:
         return baseline.amended(AuditVerdict.INCONCLUSIVE, " ".join(doubts)), replace(reference, doubts=tuple(doubts))
     if doubts:

@@ -11,7 +11,6 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Final
 from xml.etree import ElementTree
 
-from kafkalab.analysis.ledger.statement import in_words
 from kafkalab.analysis.recording.file import open_command_line
 from kafkalab.engine.common.texts import one_line
 from kafkalab.testing.audit.faults import FORMER_NAMES
@@ -22,6 +21,8 @@ JSON_FORMAT: Final = 1
 OUTPUT_LINES_SHOWN: Final = 10
 OUTPUT_LINE_LENGTH_MAX: Final = 300
 FINDING_FIELDS: Final = ("kind", "severity", "client_id", "group", "topic", "text", "advice", "setting")
+LEDGER_WORDS: Final = {"lost": "lost by the cluster", "duplicated": "written again by producer retries"}
+"""The ledger counts only what the brokers or a producer's retries did, so its words must differ from those of the comparison."""
 SUITE: Final = "kafkalab.audit"
 
 
@@ -154,7 +155,8 @@ def _summary_lines(case: Case) -> list[str]:
     """Format the applications' activity summaries. Detected problems (findings) are left out, because the audit report lists them
     separately.
     """
-    return [line for summary in case.applications for line in str(replace(summary, findings=())).splitlines()]
+    lines = [line for summary in case.applications for line in str(replace(summary, findings=())).splitlines()]
+    return [re.sub(rf"(?<=\d )({'|'.join(LEDGER_WORDS)})\b", lambda word: LEDGER_WORDS[word[0]], line) for line in lines]
 
 
 def _command_lines(case: Case) -> Iterator[str]:
@@ -166,7 +168,8 @@ def _command_lines(case: Case) -> Iterator[str]:
 
 
 def _ledger_lines(case: Case) -> list[str]:
-    return [f"records: {in_words(case.counts)}"] if case.counts else []
+    parts = [f"{count} {LEDGER_WORDS.get(name, name.replace('_', ' '))}" for name, count in case.counts.items() if count]
+    return [f"records seen by the brokers: {', '.join(parts)}"] if parts else []
 
 
 def _headline(case: Case) -> str:

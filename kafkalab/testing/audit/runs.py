@@ -53,6 +53,8 @@ class Run:
     """
     output_behind_commits: ExpectedOutput = field(default_factory=dict)
     """The output of a baseline run in which a commit came before the output that it stands for. Empty for any other run."""
+    stall: str = ""
+    """Why a service appears to have stopped working partway through the input of a baseline run. Empty if it did not."""
     verification: ShellResult | None = None
     applications: tuple[ApplicationSummary, ...] = ()
     findings: tuple[Finding, ...] = ()

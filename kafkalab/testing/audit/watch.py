@@ -13,12 +13,14 @@ from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.testing.audit.application_faults import ApplicationFault
 from kafkalab.testing.audit.comparison import RunRecords
 from kafkalab.testing.audit.counts import counts_of
+from kafkalab.testing.audit.explanations import without_topic_hints
 from kafkalab.testing.audit.faults import Fault
 from kafkalab.testing.audit.finite_feed import Stage
 from kafkalab.testing.audit.instances import POLL_S, Interrupted
 from kafkalab.testing.audit.plans import AuditSetup, TrialPlan
 from kafkalab.testing.audit.progress import WORK_OF, Work
 from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.stalls import describe_stall
 from kafkalab.testing.audit.testbed import NotApplicable, Script, Testbed, now_ms
 from kafkalab.testing.audit.tracker import RecordTracker
 
@@ -226,6 +228,7 @@ class Watch:
         records = None if obstacle else self._final_records(status)
         order = self._testbed.order
         output = order.output(records.outputs) if records and self._plan is None else {}
+        stall = describe_stall(records, self._feed, order) if records and self._plan is None and status is None else ""
         if status is not None:
             host.mark_applications_exited()
         return Run(
@@ -244,8 +247,9 @@ class Watch:
             obstacle=obstacle,
             records=records,
             output_behind_commits=output if order.has_committed_early(output) else {},
+            stall=stall,
             applications=tuple(host.applications()),
-            findings=tuple(host.findings()),
+            findings=without_topic_hints(host.findings(), self._setup),
             counts=counts_of(host),
         )
 

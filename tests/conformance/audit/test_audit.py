@@ -95,6 +95,21 @@ if any(errors) and sys.argv[1] == "dead letter":
     producer.flush()
 sys.exit(any(errors) and sys.argv[1] == "exits")
 """
+HANGS_OR_FILTERS = """
+import os, sys, time
+from confluent_kafka import Consumer, Producer
+servers = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+config = {"group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False}
+producer, consumer = Producer(servers), Consumer(servers | config)
+consumer.subscribe(["orders"])
+while True:
+    order = consumer.poll()
+    if sys.argv[1] == "hangs" and order.key() == b"4":
+        time.sleep(300)
+    if order.key() in (b"0", b"1", b"2", b"3", b"30"):
+        producer.produce("invoices", b"invoice", order.key())
+        producer.flush()
+"""
 SLEEPS = """
 import os, pathlib, signal, subprocess, sys, time
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
@@ -125,7 +140,7 @@ def test_a_quick_program_survives_a_moved_leader_and_not_a_failed_commit(tmp_pat
     assert "sent \\x00" in junit.findtext(".//testcase[failure]/system-err")
     counts = cases["moved-leader"]["ledger"]
     assert counts["acknowledged"] > 0 and counts["lost"] == counts["duplicated"] == 0
-    assert f"    records: {counts['acknowledged']} acknowledged, 0 lost, 0 duplicated, " in text
+    assert f"by the brokers: {counts['acknowledged']} acknowledged\n" in text
     assert junit.find(".//testcase[@name='moved-leader']/properties/property[@name='lost']").get("value") == "0"
 
 
@@ -274,6 +289,16 @@ def test_a_job_must_not_claim_success_after_a_rejected_write(tmp_path: Path, beh
     options = ("--brokers", "1", "--topic", "orders:6", "--topic", "failed-orders", "--watch", "100", "--fault", "rejected-write")
     text, cases = audited(tmp_path, status, *options, "--", sys.executable, "-c", HANDLES_A_FAILED_WRITE, behavior)
     assert cases["rejected-write"]["verdict"] == verdict, text
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize(("behavior", "status", "verdict"), [("hangs", 3, "inconclusive"), ("filters", 0, "passed")])
+def test_a_baseline_that_stalled_is_inconclusive(tmp_path: Path, behavior: str, status: int, verdict: str) -> None:
+    options = ("--brokers", "2", "--topic", "invoices:1:2", "--feed", "orders", "--expect", "at-least-once", "--watch", "6")
+    text, cases = audited(tmp_path, status, *options, "--fault", "moved-leader", "--", sys.executable, "-c", HANGS_OR_FILTERS, behavior)
+    assert cases["no-fault"]["verdict"] == verdict, text
+    assert "acks-all-one-replica" not in text
 
 
 @pytest.mark.thorough

@@ -11,16 +11,27 @@ from kafkalab.analysis.requests.partitions import PartitionFacts, batches_in
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.testing.audit import output_order
+from kafkalab.testing.audit.comparison import Input, RunRecords
 from kafkalab.testing.audit.feed import Feed
+from kafkalab.testing.audit.finite_feed import Stage
 from kafkalab.testing.audit.output_order import OutputOrder
+from kafkalab.testing.audit.stalls import describe_stall
 
 TOPICS = ("invoices",)
 
 
+def feed_of(size: int) -> SimpleNamespace:
+    return SimpleNamespace(
+        feeds=[Feed("orders", records=size)],
+        partitions={"orders": ()},
+        locations={"orders": {number: (TopicPartition("orders", 0), number) for number in range(size)}},
+        started_ms={Stage.BEFORE_FAULT: 0.5, Stage.AFTER_FAULT: 2.5},
+    )
+
+
 def order_after(steps: str, size: int = 3) -> OutputOrder:
     """Replay steps such as ``w0`` (write a record with the key 0), ``c1`` (commit offset 1) and ``a2`` (acknowledge offset 2)."""
-    locations = {"orders": {number: (TopicPartition("orders", 0), number) for number in range(size)}}
-    order = OutputOrder(SimpleNamespace(feeds=[Feed("orders", records=size)], partitions={"orders": ()}, locations=locations))
+    order = OutputOrder(feed_of(size))
     with patch.object(output_order, "partitions_of", lambda row: [row.part]):
         for at_ms, step in enumerate(steps.split()):
             row = SimpleNamespace(rule=None, error_code=0, arrived_ms=at_ms, ended_ms=at_ms)
@@ -70,6 +81,28 @@ def test_a_commit_is_early_if_output_for_a_committed_record_follows_it(steps: st
 )
 def test_a_running_application_is_compared_with_its_baseline(baseline: str, steps: str, topic: str | None) -> None:
     assert order_after(steps).topic_behind_commits(order_after(baseline).output(TOPICS)) == topic
+
+
+@pytest.mark.parametrize(
+    ("steps", "size", "fetched", "committed", "has_stalled"),
+    [
+        ("w0 w1", 30, 30, 0, True),
+        ("w0 w1", 30, 30, 3, True),
+        ("w0 w1", 30, 30, 21, False),
+        ("w0 w1", 3, 3, 0, False),
+        ("w0 w2", 30, 30, 0, False),
+        ("wx wy", 30, 30, 0, True),
+        ("wx", 30, 30, 0, False),
+        ("wx wy wz wq", 30, 30, 0, False),
+        ("", 30, 30, 1, False),
+        ("", 30, 10, 0, True),
+        ("", 30, 0, 0, False),
+    ],
+)
+def test_a_stall_is_told_from_filtering_and_rare_commits(steps: str, size: int, fetched: int, committed: int, has_stalled: bool) -> None:
+    progress = Input(*(frozenset(range(count)) for count in (size, fetched, committed)))
+    records = RunRecords({"orders": progress}, {"invoices": {}})
+    assert bool(describe_stall(records, feed_of(size), order_after(steps, size))) is has_stalled
 
 
 def test_output_that_a_restart_repeats_is_counted_once() -> None:

@@ -170,6 +170,16 @@ def test_the_baseline_reports_input_that_was_never_fetched() -> None:
     assert "never fetched" not in audit(complete, complete, complete)[0].text
 
 
+@pytest.mark.parametrize(
+    ("options", "verdict", "is_mentioned"),
+    [({}, "passed", True), (AT_LEAST_ONCE, "inconclusive", True), ({**AT_LEAST_ONCE, "verify": "true"}, "passed", False)],
+)
+def test_a_stalled_baseline_is_inconclusive_only_on_request(options: dict[str, Any], verdict: str, is_mentioned: bool) -> None:
+    stalled = replace(run("a:1"), stall="Stalled.")
+    baseline, _ = audit(stalled, stalled, stalled, **options)
+    assert (baseline.verdict, "Stalled." in baseline.text) == (verdict, is_mentioned)
+
+
 def test_expect_recovery_ignores_records() -> None:
     assert audit(run("a:1"), run(""), expectation=Expectation.RECOVERY)[1].verdict == "recovered"
 
