@@ -78,10 +78,9 @@ def _crash_at_commit(testbed: Testbed, baseline: Run, *, is_applied: bool) -> Sc
     elif not is_applied and "Produce" in baseline.apis:
         yield from wait_until(lambda: "Produce" in testbed.progress.apis or testbed.instances.poll() is not None, WRITE_WAIT_S)
     yield from _kill(testbed)
-    # Receive the dead application's last requests, including the commit.
-    testbed.host.flush_telemetry()
-    yield
     expected = baseline.output_behind_commits if is_applied else {}
+    if expected:
+        yield from _await_last_requests(testbed)
     # The first commit is often safe even if later ones are not, for example in a worker pool.
     needs_second_crash = expected and testbed.order.topic_behind_commits(expected) is None
     testbed.order.forget_uncommitted_writes(expected)
@@ -89,6 +88,14 @@ def _crash_at_commit(testbed: Testbed, baseline: Run, *, is_applied: bool) -> Sc
     yield from _restart(testbed, f"The application was killed {moment}, and restarted.")
     if needs_second_crash and testbed.progress.resumed_ms is not None:
         yield from _crash_at_early_commit(testbed, baseline)
+
+
+def _await_last_requests(testbed: Testbed) -> Script:
+    """Wait for the commits and writes that a killed application had queued. The brokers still apply them."""
+    testbed.needs_current_rows = True
+    yield
+    yield from wait_until(lambda: not any(row.api == "Produce" or is_commit(row) for row in testbed.rows), DISCONNECT_WAIT_S)
+    testbed.needs_current_rows = False
 
 
 def _crash_at_early_commit(testbed: Testbed, baseline: Run) -> Script:

@@ -46,6 +46,8 @@ class OutputOrder:
                     # A key or value that several input records share identifies none of them.
                     self._source_of[content] = None if content in self._source_of else FedRecord(part.topic, number)
         self._committed_ms: defaultdict[TopicPartition, dict[int, float]] = defaultdict(dict)
+        self._commits: list[tuple[float, int]] = []
+        """The time of each commit, and how many input records were committed after it."""
         self._written_ms: defaultdict[str, list[float]] = defaultdict(list)
         self._linked_ms: defaultdict[str, dict[FedRecord, float]] = defaultdict(dict)
         self._unlinked_topics: set[str] = set()
@@ -62,9 +64,11 @@ class OutputOrder:
             for part in partitions_of(row):
                 if part.topic in self._feed.partitions and _took_effect(row, part):
                     self._take_commit(part, row.arrived_ms)
+            self._count_committed(row.arrived_ms)
         elif row.api in ("ShareAcknowledge", "ShareFetch") and not row.error_code:
             for partition, offset in _accepted_by(row):
                 self._committed_ms[partition].setdefault(offset, row.arrived_ms)
+            self._count_committed(row.arrived_ms)
 
     def output(self, topics: Collection[str]) -> ExpectedOutput:
         """Describe what has been written to the given topics."""
@@ -96,7 +100,7 @@ class OutputOrder:
                     return True
                 continue
             written_ms = sorted(self._written_ms[topic])
-            for count, committed_ms in enumerate(sorted(committed.values()), 1):
+            for committed_ms, count in self._commits:
                 if (due := self._due(output, count)) and committed_ms < written_ms[due - 1]:
                     return True
         return False
@@ -129,6 +133,10 @@ class OutputOrder:
         """Return how many output records the given number of input records must have produced."""
         per_input, remainder = divmod(output.records, self._size)
         return output.records if committed == self._size else 0 if remainder else committed * per_input
+
+    def _count_committed(self, at_ms: float) -> None:
+        count = sum(len(offsets) for partition, offsets in self._committed_ms.items() if partition.topic in self._feed.partitions)
+        self._commits.append((at_ms, min(count, self._size)))
 
     def _take_write(self, part: PartitionFacts, at_ms: float) -> None:
         self._written_ms[part.topic] += [at_ms] * part.record_count

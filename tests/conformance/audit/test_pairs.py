@@ -51,6 +51,7 @@ PAIRS = (
     Pair("python/unflushed_share_worker.py", "crash-during-write", r"matched by value, \d+ missing"),
     Pair("python/ignored_delivery_error.py", "rejected-write", MISSING),
     Pair("node/dropped_write.mjs", "rejected-write", MISSING, (*FEED, "--time-limit", "25")),
+    Pair("node/unordered_commits.mjs", "crash-after-commit", rf"killed again.*{MISSING}", (*FEED, "--time-limit", "40")),
     Pair("node/missing_await.mjs", "crash-during-write", r"matched by value.order.id, \d+ missing", (*FEED, "--match", "value.order.id")),
     Pair("node/poison_pill.mjs", "malformed-record", MISSING, (*FEED, "--time-limit", "40")),
     Pair("node/starts_at_latest.mjs", "crash-during-write", MISSING),

@@ -56,7 +56,7 @@ def order_after(steps: str, size: int = 3) -> OutputOrder:
         ("w0 w2 c1 w1 c3", False),
         ("c1 c2 w2 c3", False),
         ("wx c1 wy c2 wz c3", False),
-        ("wx c1 wz c3 wy", True),
+        ("wx c1 wz c3 wy c2", True),
         ("c1 c2 wx c3", False),
         ("c3 wx", True),
         ("w0 a0 w2 a2 w1 a1", False),
