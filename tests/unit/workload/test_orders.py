@@ -56,7 +56,7 @@ def test_a_stopped_program_is_listed_replaced_and_removed() -> None:
         orders.start_program("p")
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def lab() -> Iterator[Lab]:
     config = {
         "offsets.topic.num.partitions": 1,
