@@ -14,8 +14,8 @@ from kafkalab.engine.faults.classics import ALIASES, classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.host.cluster import READY_TIMEOUT_S, ClusterHost
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import READY_TIMEOUT_S, ClusterHost
 from kafkalab.testing.audit.application_faults import APPLICATION_FAULTS, ApplicationFault
 from kafkalab.testing.audit.rejected_write import REJECTED_WRITE
 from kafkalab.testing.audit.testbed import Script, Testbed, describe_request

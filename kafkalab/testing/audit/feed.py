@@ -16,8 +16,8 @@ from kafkalab.client.topics import write_first
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.admin import CLIENT_ID
-from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.new_topics import NewTopic, create_missing
 from kafkalab.records.files.samples import read_samples
 from kafkalab.records.formats import FormatError

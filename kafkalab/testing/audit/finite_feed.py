@@ -17,8 +17,8 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import partitions_of
 from kafkalab.client.topics import retry_on_new
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.admin import CLIENT_ID
-from kafkalab.lab.host import ClusterHost
 from kafkalab.lab.new_topics import NewTopic, create_missing
 from kafkalab.records.writing.producer import NewRecord, Producer
 from kafkalab.testing.audit.feed import Feed

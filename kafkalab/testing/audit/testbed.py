@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from kafkalab.analysis.requests.row import Row
 from kafkalab.client.client import KafkaClient
 from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
-from kafkalab.lab.host import ClusterHost
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.testing.audit.finite_feed import ROUND_INTERVAL_S, FiniteFeed, Stage
 from kafkalab.testing.audit.instances import Instances
 from kafkalab.testing.audit.output_order import OutputOrder

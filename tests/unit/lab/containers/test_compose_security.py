@@ -27,9 +27,9 @@ from kafkalab.engine.security.jaas import LoginModule, module_of, parse_jaas
 from kafkalab.engine.security.scram import ScramClient
 from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import to_pem
+from kafkalab.host.cluster import LocalCluster
 from kafkalab.lab.containers.compose.cluster import read_compose
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.host import LocalCluster
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan.access import AccessSetup, ComposeSource
 from kafkalab.lab.saved.entry import from_json
