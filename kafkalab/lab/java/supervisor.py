@@ -9,7 +9,6 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from itertools import chain, count
 from pathlib import Path
-from random import SystemRandom
 from typing import Final
 
 from kafkalab.client.security import ClusterAccess
@@ -217,7 +216,7 @@ class JavaSupervisor:
             raise HostError(translatable("The port must be a number from 0 to {most}.").format(most=PORT_MAX))
         usual = range(settings.REST_PORT, settings.REST_PORT + JAVA_PROGRAMS_MAX) if port is None and self._cluster.has_usual_ports else ()
         free = (candidate for candidate in usual if candidate not in taken and is_port_free(LOOPBACK, candidate))
-        return port or next(chain(free, free_ports(LOOPBACK, taken, (), SystemRandom())))
+        return port or next(chain(free, free_ports(LOOPBACK, taken, ())))
 
     def _settings_of(self, program: SupervisedProgram, recipe: JavaRecipe) -> dict[str, str]:
         access, now = self._cluster.access(), program.now

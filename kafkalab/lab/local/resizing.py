@@ -48,7 +48,7 @@ class ResizableCluster(BaseCluster):
             self.hub,
             planned=self._planned,
             adopt=self._apply_layout,
-            with_quorum=lambda: with_quorum(self.data_dir, self._planned(), self._listeners, self._options.controllers, self._rng),
+            with_quorum=lambda: with_quorum(self.data_dir, self._planned(), self._listeners, self._options.controllers),
             wait_for_levels=self._wait_for_levels,
         )
 
@@ -58,7 +58,7 @@ class ResizableCluster(BaseCluster):
         deadline = time.monotonic() + timeout
         self._check_can_add_node()
         racks = [rack] if rack else self._racks
-        node_id = self._start_added(lambda cluster: with_broker(self.data_dir, cluster, self._listeners, racks, self._rng)).node_id
+        node_id = self._start_added(lambda cluster: with_broker(self.data_dir, cluster, self._listeners, racks)).node_id
         facts = next(node for node in self._supervisor.facts() if node.node_id == node_id)
         if not self._wait_for_levels(lambda levels: not why_offline(facts, levels), seconds_left(deadline)):
             text = translatable("Broker {node} has started but is not online yet. It needs an active controller.")
@@ -163,7 +163,7 @@ class ResizableCluster(BaseCluster):
         deadline = time.monotonic() + timeout
         with self._admin.task(translatable("Upgrading kraft.version"), timeout) as client:
             let_voters_change(client)
-        added = self._start_added(lambda cluster: with_controller(self.data_dir, cluster, self._rng))
+        added = self._start_added(lambda cluster: with_controller(self.data_dir, cluster))
         assert added.controller_listener is not None
         with self._admin.task(
             translatable("Adding controller {node_id}").format(node_id=added.node_id), max(1.0, seconds_left(deadline))

@@ -395,7 +395,7 @@ def plan(
     kept = {listener.port for node in remembered.values() for listener in node.listeners}
     own_ports = {node.node_id: node.ports for node in node_options}
     started = {place: own_ports.get(node_id, {}) for node_id, place in places.items() if node_id not in gone}
-    ports = _Ports(_check_broker_ports(listeners, started), kept, rng)
+    ports = _Ports(_check_broker_ports(listeners, started), kept)
     voters = {node_id: remembered.get(node_id) for node_id, names in roles.items() if CONTROLLER in names}
     servers = [node_id for node_id, names in sorted(roles.items()) if ZOOKEEPER in names and node_id not in gone]
     client_ports = _check_ensemble_ports(ensemble, servers, ports, own_ports)
@@ -442,11 +442,10 @@ def _broker_index(node_id: int, nodes: Iterable[NodePlan]) -> int:
 class _Ports:
     """Allocates a unique port to each listener."""
 
-    def __init__(self, taken: set[int], kept: Collection[int], rng: Random) -> None:
+    def __init__(self, taken: set[int], kept: Collection[int]) -> None:
         """``kept`` contains the ports of nodes that may be started again later. These ports are not assigned to new listeners."""
         self.taken = taken
         self._kept = kept
-        self._rng = rng
 
     def is_open(self, port: int, old: int | None) -> bool:
         """Whether ``port`` is valid and not reserved for another listener. ``old`` is the port that this listener used previously."""
@@ -457,7 +456,7 @@ class _Ports:
         wishes = (old, preferred if preferred not in self._kept else None)
         port = next((wish for wish in wishes if wish and wish <= PORT_MAX and wish not in self.taken and is_port_free(host, wish)), None)
         if port is None:
-            port = next(free_ports(host, self.taken, self._kept, self._rng))
+            port = next(free_ports(host, self.taken, self._kept))
         self.taken.add(port)
         return port
 
@@ -575,7 +574,7 @@ def _port_of(node: NodePlan | None, name: str) -> int | None:
     return None if node is None else next((listener.port for listener in node.listeners if listener.name == name), None)
 
 
-def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> ClusterPlan:
+def with_controller(data_dir: Path, cluster: ClusterPlan) -> ClusterPlan:
     """Add a controller to the plan and to ``cluster.json``.
 
     :raises HostError: if the controller limit has been reached or no port is free.
@@ -590,13 +589,13 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
         )
     like = cluster.controllers[0].controller_listener
     assert like is not None, "controllers have a listener"
-    port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng).take(like.host, None)
+    port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}).take(like.host, None)
     added = NodePlan(first, frozenset({CONTROLLER}), (_with_port(like, port),), has_joined=True)
     remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
     return replace(cluster, nodes=(*cluster.nodes, added))
 
 
-def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, count: int, rng: Random) -> ClusterPlan:
+def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, count: int) -> ClusterPlan:
     """Plan the KRaft controllers that a migration needs, and save them in ``cluster.json``.
 
     :raises HostError: if ``count`` is out of range or a port is in use.
@@ -604,7 +603,7 @@ def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
     known, asked = remembered_plan(data_dir) or cluster, listeners.controller
     _check_count(translatable("controllers"), count)
     ids = list(islice(unused_ids(FIRST_CONTROLLER_ID, {node.node_id for node in (*known.brokers, *known.zookeepers)}), count))
-    ports = _Ports({listener.port for node in known.nodes for listener in node.listeners}, (), rng)
+    ports = _Ports({listener.port for node in known.nodes for listener in node.listeners}, ())
     wanted = _quorum_ports(asked, dict.fromkeys(ids), ports)
     added = [
         NodePlan(
@@ -615,7 +614,7 @@ def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
     return replanned(data_dir, cluster, lambda plan: replace(plan, nodes=(*plan.nodes, *added)))
 
 
-def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, racks: Sequence[str], rng: Random) -> ClusterPlan:
+def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, racks: Sequence[str]) -> ClusterPlan:
     """Append a broker to the plan and to ``cluster.json``.
 
     :param racks: rack names, assigned to brokers round-robin.
@@ -626,7 +625,7 @@ def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
     place = _broker_index(node_id, known.nodes)
     if len(known.brokers) >= NODES_MAX or node_id > NODE_ID_MAX:
         raise HostError(translatable("A cluster can have at most {count} brokers, including removed ones.").format(count=NODES_MAX))
-    ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng)
+    ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners})
     own = _broker_listeners(listeners, place, None, ports, {}, is_added=True)
     rack = racks[place % len(racks)] or None if racks else None
     added = NodePlan(node_id, frozenset({BROKER}), tuple(own), has_joined=True, rack=rack, mode=cluster.mode_of_new_brokers)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import errno
+import itertools
 import os
 import re
 import socket
 import sys
 from collections.abc import Collection, Iterable, Iterator
-from random import Random
+from functools import cache
+from random import SystemRandom
 from typing import Final
 
 from kafkalab.engine.common.endpoints import Endpoint
@@ -126,16 +128,24 @@ def port_range() -> range:
     return range(int(bounds[1]), int(bounds[2]) + 1)
 
 
-def free_ports(host: str, taken: Collection[int], kept: Collection[int], rng: Random) -> Iterator[int]:
+@cache
+def _positions(pid: int) -> Iterator[int]:
+    """Return a process's counter for choosing ports.
+
+    A chosen port stays free until its node starts. Sharing the counter keeps clusters that start together in one process from choosing the
+    same port, and the random start makes that unlikely between processes, including forked ones.
+    """
+    return itertools.count(SystemRandom().randrange(PORT_MAX))
+
+
+def free_ports(host: str, taken: Collection[int], kept: Collection[int]) -> Iterator[int]:
     """Yield unused ports that are not in ``taken`` or ``kept``. The caller may add ports to ``taken`` while iterating.
 
     :raises HostError: when no ports are left.
     """
     ports = port_range()
-    # Start at a random position, so that clusters that start at the same time are unlikely to pick the same port.
-    start = rng.randrange(len(ports))
-    for i in range(len(ports)):
-        port = ports[(start + i) % len(ports)]
+    for position in itertools.islice(_positions(os.getpid()), len(ports)):
+        port = ports[position % len(ports)]
         if port not in taken and port not in kept and is_port_free(host, port, unused=True):
             yield port
     raise HostError(

@@ -14,7 +14,6 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from random import SystemRandom
 from typing import Final
 
 from kafkalab.compat.modules import logger_name
@@ -229,7 +228,7 @@ def _with_free_ports(endpoints: Sequence[Endpoint]) -> tuple[Endpoint, ...]:
     taken = {endpoint.port for endpoint in endpoints}
     placed = []
     for endpoint in endpoints:
-        port = endpoint.port or next(free_ports(endpoint.host, taken, (), SystemRandom()))
+        port = endpoint.port or next(free_ports(endpoint.host, taken, ()))
         taken.add(port)
         placed.append(endpoint.moved_to(port))
     return tuple(placed)

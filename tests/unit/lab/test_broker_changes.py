@@ -113,7 +113,7 @@ def test_an_added_broker_takes_the_next_port_or_a_free_one(tmp_path: Path) -> No
         return plan(tmp_path, brokers=1, controllers=1, combined=False, listeners=listeners, rng=rng)
 
     with socket.create_server(("127.0.0.1", port + 2)):
-        grown = with_broker(tmp_path, with_broker(tmp_path, planned(), listeners, (), rng), listeners, (), rng)
+        grown = with_broker(tmp_path, with_broker(tmp_path, planned(), listeners, ()), listeners, ())
         assert grown.brokers[1].port == port + 1 and grown.brokers[2].port != port + 2
         without_node(tmp_path, grown, 1)
         with socket.create_server(("127.0.0.1", port)):

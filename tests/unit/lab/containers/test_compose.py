@@ -112,7 +112,7 @@ def test_nodes_can_be_added_around_any_ids(tmp_path: Path) -> None:
         ensemble=options.ensemble,
         node_options=options.nodes,
     )
-    cluster = layout.with_quorum(tmp_path, layout.with_broker(tmp_path, cluster, listeners, (), rng), listeners, 1, rng)
+    cluster = layout.with_quorum(tmp_path, layout.with_broker(tmp_path, cluster, listeners, ()), listeners, 1)
     assert {node.node_id: node.role for node in cluster.nodes} == {
         101: "broker",
         201: "broker",

@@ -74,10 +74,10 @@ def test_a_directory_keeps_its_mode_and_its_ensemble(tmp_path: Path, first: int,
 
 
 def test_a_directory_starts_as_its_migration_has_left_it(tmp_path: Path) -> None:
-    cluster = with_quorum(tmp_path, planned(tmp_path, brokers=2, ensemble=THREE), LISTENERS, 1, Random(1))
+    cluster = with_quorum(tmp_path, planned(tmp_path, brokers=2, ensemble=THREE), LISTENERS, 1)
     cluster = with_changed_nodes(tmp_path, cluster, {1}, lambda node: replace(node, mode=MetadataMode.MIGRATING))
     assert modes(planned(tmp_path, brokers=2, ensemble=THREE)) == {1: "migrating", 2: "zookeeper", 101: "migrating"}
-    cluster = with_broker(tmp_path, cluster, LISTENERS, (), Random(1))
+    cluster = with_broker(tmp_path, cluster, LISTENERS, ())
     assert modes(cluster)[3] == "migrating"
 
     cluster = with_changed_nodes(tmp_path, cluster, {1, 2, 3, 101}, lambda node: replace(node, mode=MetadataMode.KRAFT))
@@ -85,7 +85,7 @@ def test_a_directory_starts_as_its_migration_has_left_it(tmp_path: Path) -> None
     for again in (planned(tmp_path, brokers=2, ensemble=THREE), planned(tmp_path, brokers=2, controllers=1)):
         assert modes(again) == dict.fromkeys((1, 2, 3, 101), "kraft") and not again.zookeeper_connect
     assert roles_in_folder(tmp_path, 2, 3, combined=False, zookeeper=3).keys() == {1, 2, 3, 101}
-    assert with_controller(tmp_path, cluster, Random(1)).nodes[-1].node_id == 102
+    assert with_controller(tmp_path, cluster).nodes[-1].node_id == 102
 
 
 @pytest.mark.parametrize(

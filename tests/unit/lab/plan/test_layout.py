@@ -262,3 +262,11 @@ def test_an_invalid_range_of_free_ports_is_rejected(text: str, tmp_path: Path, m
     monkeypatch.setenv("KAFKALAB_PORT_RANGE", text)
     with pytest.raises(HostError, match="KAFKALAB_PORT_RANGE"):
         planned(tmp_path)
+
+
+def test_clusters_that_are_planned_together_get_different_ports(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    first = free_port(12)
+    monkeypatch.setenv("KAFKALAB_PORT_RANGE", f"{first}-{first + 11}")
+    (tmp_path / "a").mkdir()
+    (tmp_path / "b").mkdir()
+    assert len({node.port for name in "ab" for node in planned(tmp_path / name).nodes}) == 12
