@@ -64,6 +64,7 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "slow: not in make quick")
     config.addinivalue_line("markers", "thorough: more seeds and the slowest variants, only in make thorough")
     config.addinivalue_line("markers", "real_timeouts: a short timeout must expire in real time; make test runs these last")
+    config.addinivalue_line("markers", "leaves_sessions: abandons members or transactions of its own in a shared cluster, on purpose")
     config.addinivalue_line("markers", "snapshots: uses the snapshot fixture; added automatically, for make snapshots")
     config.addinivalue_line("markers", "expects_warnings: the test makes the program warn in its log, and looks at it")
 

@@ -83,6 +83,7 @@ def run_java(lab: Lab, topic: str) -> None:
 @pytest.mark.oracle
 @pytest.mark.needs_java
 @pytest.mark.timeout(300)
+@pytest.mark.leaves_sessions
 def test_a_hanging_transaction_is_found_and_aborted(lab: Lab, topic: str) -> None:
     writer = producer(lab, topic)
     writer.begin_transaction()

@@ -278,6 +278,7 @@ def ours() -> Iterator[Node]:
 @pytest.mark.parametrize(
     "asked", [SECURITY, GROUPS, CONSUMER_GROUPS, MIGRATION, OTHERS], ids=["security", "groups", "consumer groups", "migration", "others"]
 )
+@pytest.mark.leaves_sessions
 def test_responses_match_apache_kafka(ours: Node, theirs: Node, asked: tuple[Request, ...]) -> None:
     answers = []
     for request in asked:

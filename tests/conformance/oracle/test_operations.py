@@ -154,6 +154,7 @@ def test_changes_of_groups(same: Same, tmp_path: Path) -> None:
         same("consumer-groups", f"--group @@ {line}")
 
 
+@pytest.mark.leaves_sessions
 def test_transactions(same: Same, lab: Lab) -> None:
     with client_of(lab) as client:
         for name in ("AaAa", "BBBB", "payments"):

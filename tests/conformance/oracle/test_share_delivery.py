@@ -183,6 +183,7 @@ def missing_dead_letter_topic(queue: Queue) -> None:
         (missing_dead_letter_topic, {"errors.deadletterqueue.topic.name": "dlq.absent"}),
     ],
 )
+@pytest.mark.leaves_sessions
 def test_share_delivery_responses_match_apache_kafka(
     addresses: tuple[str, str], script: Callable[[Queue], None], settings: dict[str, str]
 ) -> None:

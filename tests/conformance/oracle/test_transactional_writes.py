@@ -167,6 +167,7 @@ def test_records_that_add_their_partition(nodes: Nodes) -> None:
 
 
 @pytest.mark.parametrize("transaction", [None, 0, 2])
+@pytest.mark.leaves_sessions
 def test_markers(nodes: Nodes, transaction: int | None) -> None:
     name = f"mark-{transaction}"
     own = producer_of(nodes, name)

@@ -87,7 +87,8 @@ def _expiring(lab: LocalCluster) -> set[str]:
 class ClusterChanges:
     """How a cluster has changed since this object was created."""
 
-    def __init__(self, lab: LocalCluster) -> None:
+    def __init__(self, lab: LocalCluster, *, allows_sessions: bool = False) -> None:
+        self._allows_sessions = allows_sessions
         self._lab = lab
         self._settings = _settings(lab)
         self._expiring = _expiring(lab)
@@ -97,7 +98,9 @@ class ClusterChanges:
             return ["stopped"]
         self._lab.flush_telemetry()
         settings = _settings(self._lab)
-        added = (settings - self._settings) | (_expiring(self._lab) - self._expiring)
+        added = settings - self._settings
+        if not self._allows_sessions:
+            added |= _expiring(self._lab) - self._expiring
         return [*(f"now: {fact}" for fact in sorted(added)), *(f"no longer: {fact}" for fact in sorted(self._settings - settings))]
 
     def wait_for_end(self, timeout_s: float) -> list[str]:
@@ -130,7 +133,8 @@ def restored_clusters() -> Iterator[None]:
 
 @pytest.fixture(autouse=True)
 def _shared_clusters_are_unchanged(request: pytest.FixtureRequest) -> Iterator[None]:
-    watched = [ClusterChanges(lab) for lab in _running()]
+    allows_sessions = request.node.get_closest_marker("leaves_sessions") is not None
+    watched = [ClusterChanges(lab, allows_sessions=allows_sessions) for lab in _running()]
     yield
     if has_passed(request.node):
         remaining = [change for changes in watched for change in changes.wait_for_end(SETTLE_WAIT_S)]
