@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
-from kafkalab.engine.common.acls import Acl
-from kafkalab.engine.metadata.scram_arguments import SaltedPassword
+if TYPE_CHECKING:
+    from kafkalab.engine.common.acls import Acl
+    from kafkalab.engine.metadata.scram_arguments import SaltedPassword
 
 
 @dataclass(frozen=True, slots=True, repr=False)
