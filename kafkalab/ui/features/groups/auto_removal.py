@@ -10,6 +10,7 @@ from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.changes.actions import add_change
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.actions import Action
 
 ACTION: Final = "groups.auto_remove"
@@ -56,4 +57,4 @@ class AutoRemovalBox(QCheckBox):
         self.setChecked(self._action.isChecked())
         self.setEnabled(self._action.isEnabled())
         self.setVisible(self._action.isVisible())
-        self.setToolTip(self._action.toolTip())
+        self.setToolTip(visible_lines(self._action.toolTip()))
