@@ -248,6 +248,7 @@ def share_work(address: str, folder: Path, replicas: int, *faults: Callable[[], 
 
 
 @pytest.mark.parametrize("side", ["KafkaLab", "Apache Kafka"])
+@pytest.mark.leaves_sessions
 def test_verifiable_share_consumers_get_each_record_once(addresses: tuple[str, str], side: str, tmp_path: Path) -> None:
     records, deliveries = share_work(addresses[side != "KafkaLab"], tmp_path / "consumers", 1)
     print(f"{side}: {deliveries} deliveries of {records} records")  # noqa: T201
