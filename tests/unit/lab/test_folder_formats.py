@@ -16,7 +16,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import INITIAL_FEATURE_LEVELS
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
-from tests.support.archives import unpack
+from tests.support.archives import unpack_cluster
 from tests.support.clients.administration import client_of
 from tests.support.clients.consuming import take
 from tests.support.clients.our_tools import run_tool
@@ -70,8 +70,7 @@ def consumer_protocol(lab: Lab) -> Errors:
 @pytest.mark.parametrize("archive", FOLDERS, ids=lambda path: path.name.removesuffix(".tar.xz"))
 @pytest.mark.real_timeouts
 def test_a_directory_of_each_format_opens_whole_again_and_again(archive: Path, tmp_path: Path) -> None:
-    unpack(archive, tmp_path)
-    (folder,) = tmp_path.iterdir()
+    folder = unpack_cluster(archive, tmp_path)
     zookeeper = int(archive.name == "format-2.tar.xz")
     for start in (1, 2):
         with Lab(brokers=2, controllers=1, zookeeper=zookeeper, data_dir=folder, config=SETTINGS) as lab:
@@ -89,8 +88,7 @@ def test_a_directory_of_each_format_opens_whole_again_and_again(archive: Path, t
 @pytest.mark.real_timeouts
 def test_the_rejection_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO, "kafkalab")
-    unpack(FOLDERS[0], tmp_path)
-    (folder,) = tmp_path.iterdir()
+    folder = unpack_cluster(FOLDERS[0], tmp_path)
     with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, closing(lab.hub.open_reader()) as reader:
         assert "has metadata.version=30, group.version=0, share.version=0, streams.version=0, transaction.version=0" in caplog.text
         assert consumer_protocol(lab) is Errors.UNSUPPORTED_VERSION
@@ -106,8 +104,7 @@ def test_the_rejection_of_the_consumer_protocol_names_a_remedy_that_works(tmp_pa
 @pytest.mark.expects_warnings
 @pytest.mark.real_timeouts
 def test_a_directory_keeps_its_levels_until_the_upgrade(tmp_path: Path) -> None:
-    unpack(FOLDERS[0], tmp_path)
-    (folder,) = tmp_path.iterdir()
+    folder = unpack_cluster(FOLDERS[0], tmp_path)
     with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, client_of(lab) as client:
         assert {feature.name: feature.level for feature in describe_features(client)}["metadata.version"] == 30
         assert lab.upgrade().items() >= {"metadata.version": 33, "group.version": 1, "transaction.version": 2}.items()

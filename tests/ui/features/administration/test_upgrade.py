@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.ui.shell.parts.stage import CLUSTER
-from tests.support.archives import unpack
+from tests.support.archives import unpack_cluster
 from tests.support.window.live_window import open_window
 from tests.ui.features.administration.test_typed_questions import question
 from tests.unit.lab.test_folder_formats import FOLDERS, SETTINGS
@@ -20,8 +20,7 @@ pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.
 
 @pytest.mark.real_timeouts
 def test_the_upgrade_offer_lists_new_features_and_disappears_after_the_upgrade(qapp: QApplication, tmp_path: Path) -> None:
-    unpack(FOLDERS[0], tmp_path)
-    (folder,) = tmp_path.iterdir()
+    folder = unpack_cluster(FOLDERS[0], tmp_path)
     with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, open_window(lab, tmp_path) as live:
         live.context.show_page(CLUSTER, "settings")
         tab: Any = live.context.content(CLUSTER, "settings")
