@@ -11,6 +11,8 @@ from PySide6.QtWidgets import QHeaderView, QTableView
 
 SQUEEZED_MIN: Final = 96
 """A column is not narrowed below this width to make the table fit. The table scrolls instead."""
+NAME_SQUEEZED_MIN: Final = 220
+"""The same limit for the first column, whose names tell the rows apart."""
 SPARE_WIDTH_MAX: Final = 240
 """The most unused width that the growing column takes. More would put its names too far from their values."""
 
@@ -75,7 +77,8 @@ class ColumnWidths(QObject):
             # Empty columns give way before any text is shortened.
             empty = (column for column in titles if column not in self._content and self._table.itemDelegateForColumn(column) is None)
             wanted |= {column: titles[column] for column in empty if titles[column]}
-        widths = share_width(wanted, {column: max(title, SQUEEZED_MIN) for column, title in titles.items()}, room)
+        least = {column: max(title, NAME_SQUEEZED_MIN if column == 0 else SQUEEZED_MIN) for column, title in titles.items()}
+        widths = share_width(wanted, least, room)
         if self.growing in widths:
             widths[self.growing] += min(max(room - sum(widths.values()), 0), SPARE_WIDTH_MAX)
         self._apply(widths)

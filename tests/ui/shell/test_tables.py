@@ -24,7 +24,7 @@ from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.shell.panels.table_selection import TableSelection
 from kafkalab.ui.shell.parts.selection import Selection
 from kafkalab.ui.theme.formats import format_count
-from kafkalab.ui.widgets.column_widths import SPARE_WIDTH_MAX
+from kafkalab.ui.widgets.column_widths import NAME_SQUEEZED_MIN, SPARE_WIDTH_MAX
 from kafkalab.ui.widgets.row_table import RowTable
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -188,6 +188,13 @@ def test_names_get_the_spare_room_until_the_user_sets_their_width(qtbot: QtBot, 
     assert width_with(table, 200) == width_with(opened(), 200) == 77
     table.reset_columns()
     assert table.columnWidth(0) == usual + 200
+
+
+def test_names_stay_readable_in_a_narrow_table(table: Table) -> None:
+    table.source.set_rows([("streams-wordcount-" * 5, 1, "timed out " * 9)])
+    table.resize(200, 300)
+    table.show()
+    assert table.columnWidth(0) == NAME_SQUEEZED_MIN > table.columnWidth(2)
 
 
 def test_copies_have_the_columns_as_shown(table: Table) -> None:
