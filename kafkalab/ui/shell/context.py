@@ -90,9 +90,11 @@ class WindowContext(QObject):
         self.recording_words = ""
         """A description of the recording file."""
         self.hides_diagnoses = False
+        """Whether diagnostic messages are hidden. True during a mystery lesson, in which the user has to find the cause of a problem."""
         self.hides_banner = False
         """Whether to hide the banner that describes a page's problem, because it could answer a lesson's question."""
-        """Whether diagnostic messages are hidden. True during a mystery lesson, in which the user has to find the cause of a problem."""
+        self.hides_event_line = False
+        """Whether the time strip leaves out the latest event, because it uses terms that a lesson has not introduced yet."""
         self.gateway = gateway
         self.settings = settings
         """Layout and preferences, which ``--reset-window`` clears."""

@@ -45,6 +45,7 @@ class ControlFilter(QObject):
             controls = {*controls, *MANUAL_CONTROLS}
         self._page, self._controls = page, controls
         self._limit_flow(controls if page and page[0] == "flow" else None)
+        self._hide_event_line("plain" in controls)
         self._apply()
 
     def show_all(self) -> None:
@@ -64,6 +65,11 @@ class ControlFilter(QObject):
         if controls != self._flow_controls:
             self._flow_controls = controls
             flow_page(self._context).limit_controls(controls)
+
+    def _hide_event_line(self, hide: bool) -> None:
+        if hide != self._context.hides_event_line:
+            self._context.hides_event_line = hide
+            self._context.hiding_changed.emit()
 
     def _unneeded(self) -> set[QWidget]:
         stage, needed = self._context.stage, {ACTION_IDS.get(control) for control in self._controls}

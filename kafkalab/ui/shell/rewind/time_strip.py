@@ -99,6 +99,7 @@ class TimeStrip(QWidget):
             row.addWidget(widget, stretch)
         vbox((controls, 1), row, on=self, margins=(DOCK_PADDING, 4, DOCK_PADDING, 2), spacing=0)
         context.gateway.busy_changed.connect(self.refresh)
+        context.hiding_changed.connect(self.refresh)
         context.player.pace_changed.connect(self._show_playback_state)
         self._show_playback_state()
         self.refresh()
@@ -149,7 +150,8 @@ class TimeStrip(QWidget):
         # In two cases, show the newest event instead of the most important one. In a troubleshooting ("mystery") lesson, the most
         # important event could give away the cause. And if the user has jumped to an event, they expect to see that event.
         shows_newest = cluster.timeline and (self._context.hides_diagnoses or self._context.player.is_at_event)
-        if (row := cluster.timeline[-1] if shows_newest else most_important_recent(cluster.timeline, cluster.now_ms)) is not None:
+        row = cluster.timeline[-1] if shows_newest else most_important_recent(cluster.timeline, cluster.now_ms)
+        if row is not None and (self._context.is_past or not self._context.hides_event_line):
             self._time.set_text(format_clock_second(row.at_ms))
             self._glyph.set_text(row.glyph)
             set_role(self._glyph, tone_of(row).value)

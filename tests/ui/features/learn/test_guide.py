@@ -319,3 +319,13 @@ def test_markup_in_a_text_stays_text(qtbot: object) -> None:
 @pytest.mark.parametrize(("span_ms", "speed"), [(100, SPEEDS[0]), (2_000, 1 / 4), (60_000, 1 / 2)])
 def test_a_short_moment_is_replayed_more_slowly(span_ms: float, speed: float) -> None:
     assert speed_for(span_ms) == speed
+
+
+def test_a_plain_step_hides_the_latest_event(window: MainWindow, tmp_path: Path) -> None:
+    guide, _ = guide_in(window, tmp_path)
+    guide.show_view(view_of(page=("flow", "orders"), controls=("none",)))
+    event = window.strip.newest.text()
+    guide.show_view(view_of(page=("flow", "orders"), controls=("plain",)))
+    assert event and not window.strip.newest.text()
+    window.registry["lesson.all_controls"].trigger()
+    assert window.strip.newest.text() == event
