@@ -13,6 +13,10 @@ from kafkalab.engine.common.texts import translatable
 
 LETTER_DELAY_MS: Final = 1_000
 """How long to wait for a dead letter after the last attempt. A producer that sends in the background can be slower than the commit."""
+CLOCK_ERROR_MS: Final = 2
+"""How much earlier than a preceding fetch a commit can appear. The ledger and the request capture read the wall clock separately, and the
+ledger rounds it down to milliseconds.
+"""
 _ERROR_NAME: Final = re.compile(r"error|fail|poison|parking|quarantine|invalid|reject", re.IGNORECASE)
 
 
@@ -98,7 +102,7 @@ def _is_passed(application: Application, place: Origin, retry: Retry) -> bool:
     progress = None if reading is None or place.partition is None else reading.partitions.get(place.partition)
     if progress is None or place.offset is None or retry.ignores_commits:
         return False
-    return progress.committed > place.offset and progress.client.instance.advanced_ms >= retry.last_ms
+    return progress.committed > place.offset and progress.client.instance.advanced_ms >= retry.last_ms - CLOCK_ERROR_MS
 
 
 def _margin_ms(retry: Retry) -> float:

@@ -1,0 +1,23 @@
+"""Tests for the fate of a retried record, on a simulated clock."""
+
+import pytest
+
+from kafkalab.analysis.findings.diagnoses.reading import SameOffset
+from tests.unit.analysis.applications.world import BAD, GOOD
+
+
+@pytest.mark.parametrize(("commit_after_ms", "fate"), [(5, "skipped"), (-0.9, "skipped"), (-20, "retried")])
+def test_a_commit_in_the_millisecond_of_the_last_attempt_counts_as_later(world, commit_after_ms, fate):
+    world.diagnoses.append(SameOffset(world.cluster))
+    world.join()
+    world.work(3)
+    world.write(BAD, GOOD)
+    for _ in range(7):
+        world.cluster.now_ms += 100
+        world.position = world.committed
+        world.fetch()
+    world.cluster.now_ms += commit_after_ms
+    world.commit()
+    world.run(3)
+    (retry,) = world.cluster.applications.by_name["billing.py"].retries.values()
+    assert retry.fate == fate
