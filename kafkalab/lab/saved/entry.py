@@ -7,13 +7,16 @@ import json
 from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from types import NoneType
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import msgspec
 
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan.access import ComposeSource
 from kafkalab.lab.plan.nodes import NodeOptions
+
+if TYPE_CHECKING:
+    from kafkalab.lab.containers.docker.up import UpPlan
 
 FILE_VERSION: Final = 1
 _ENTRY_TYPES: Final = {
@@ -31,6 +34,7 @@ _UNSAVED_OPTIONS: Final = (
     "topics",
     "connect",
     "control",
+    "relay",
     "schema_registry",
     "schema_registry_port",
     "schema_registry_host",
@@ -39,7 +43,7 @@ _UNSAVED_OPTIONS: Final = (
 
 If saved, ``cluster_id`` would give a copy of the cluster the same id as the original. ``topics`` would re-create deleted topics,
 ``connect`` would require Java on every start, and ``control`` would keep the control API exposed to the network. The schema registry
-options are stored in the data directory instead, and ``access`` contains secrets.
+options are stored in the data directory instead, ``access`` contains secrets, and ``relay`` is useful only while containers run.
 """
 _OPTION_TYPES: Final = {
     **{option.name: type(option.default) for option in fields(ClusterOptions) if option.name not in _UNSAVED_OPTIONS},
@@ -76,6 +80,8 @@ class SavedCluster:
     """A digest of the options that were saved when the cluster was opened. If the options in the file no longer match this digest, the user
     has edited the file.
     """
+    containers: UpPlan | None = field(default=None, compare=False)
+    """The containers to run with the cluster. They are never saved, so Docker runs only when the user asks for it."""
 
     @property
     def folder(self) -> Path | None:
