@@ -109,6 +109,28 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/analysis/applications/polled/verdicts.py</name>
+    <message>
+      <source>KafkaLab has not watched it long enough to be sure.</source>
+      <translation>아직 확신할 만큼 오래 관찰하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab may not read the topic, so these offsets may hold only transaction markers or aborted records.</source>
+      <translation>KafkaLab에 토픽 읽기 권한이 없습니다. 이 오프셋에는 트랜잭션 마커나 중단된 레코드만 있을 수도 있습니다.</translation>
+    </message>
+    <message>
+      <source>Its members may be restarting one after another.</source>
+      <translation>멤버가 차례로 재시작하는 중일 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/applications/polled/watch.py</name>
+    <message>
+      <source>KafkaLab has not been able to read its offsets lately, so this may have changed.</source>
+      <translation>최근에 오프셋을 읽지 못해 상태가 바뀌었을 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/analysis/applications/publishing.py</name>
     <message>
       <source>Each of its groups has its own status.</source>
@@ -256,6 +278,10 @@
   <context>
     <name>kafkalab/analysis/applications/stoppages.py</name>
     <message>
+      <source>Fewer records wait than it usually commits at once, so it may be collecting a batch.</source>
+      <translation>대기 중인 레코드가 평소 한 번에 커밋하는 양보다 적으므로 배치를 모으는 중일 수 있습니다.</translation>
+    </message>
+    <message>
       <source>It may have finished its work, or may come back for these records.</source>
       <translation>작업을 마쳤거나 이 레코드를 다시 읽으러 올 수 있습니다.</translation>
     </message>
@@ -270,10 +296,6 @@
     <message>
       <source>It has fetched further, and its usual time between commits is unknown, so it may just commit rarely.</source>
       <translation>그 뒤의 레코드도 페치했고 평소 커밋 간격을 알 수 없으므로, 단지 드물게 커밋하는 것일 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>Fewer records wait than it usually commits at once, so it may be collecting a batch.</source>
-      <translation>대기 중인 레코드가 평소 한 번에 커밋하는 양보다 적으므로 배치를 모으는 중일 수 있습니다.</translation>
     </message>
     <message>
       <source>It still writes records, so it may be working through a long batch.</source>

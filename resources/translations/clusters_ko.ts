@@ -122,8 +122,28 @@
       <translation>보고서</translation>
     </message>
     <message>
+      <source>Other services</source>
+      <translation>다른 서비스</translation>
+    </message>
+    <message>
+      <source>Do not start them</source>
+      <translation>시작하지 않음</translation>
+    </message>
+    <message>
+      <source>Start them with docker compose up</source>
+      <translation>docker compose up으로 시작</translation>
+    </message>
+    <message>
+      <source>Start them myself, with an override file</source>
+      <translation>오버라이드 파일로 직접 시작</translation>
+    </message>
+    <message>
       <source>Use the containers' default configs</source>
       <translation>컨테이너의 기본 설정 사용</translation>
+    </message>
+    <message>
+      <source>Delete the data and start</source>
+      <translation>데이터 삭제 후 시작</translation>
     </message>
   </context>
   <context>

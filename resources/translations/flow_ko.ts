@@ -29,25 +29,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/flow/bundling.py</name>
-    <message numerus="yes">
-      <source>{n} topics</source>
-      <translation>
-        <numerusform>토픽 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} applications</source>
-      <translation>
-        <numerusform>애플리케이션 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{count} of {total} with problems</source>
-      <translation>{total}개 중 {count}개에 문제</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/flow/caption.py</name>
     <message numerus="yes">
       <source>{n} partitions</source>
@@ -495,8 +476,8 @@
   <context>
     <name>kafkalab/ui/features/flow/control_drawing.py</name>
     <message>
-      <source>The lag counts the records from the committed offsets to the high watermarks.</source>
-      <translation>랙은 커밋된 오프셋부터 하이 워터마크까지의 레코드 수입니다.</translation>
+      <source>The lag counts the records up to the high watermarks. Records that are still being replicated cannot be read yet.</source>
+      <translation>랙은 하이 워터마크까지의 레코드 수입니다. 복제 중인 레코드는 아직 읽을 수 없습니다.</translation>
     </message>
     <message>
       <source>Batch for P{number}</source>
@@ -1462,6 +1443,54 @@
     <message>
       <source>Writing to {topic}…</source>
       <translation>{topic}에 쓰는 중…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/flow/summary_drawing.py</name>
+    <message>
+      <source>Busiest topics</source>
+      <translation>트래픽이 많은 토픽</translation>
+    </message>
+    <message>
+      <source>Applications</source>
+      <translation>애플리케이션</translation>
+    </message>
+    <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Show all {count}</source>
+      <translation>{count}개 모두 보기</translation>
+    </message>
+    <message>
+      <source>Needs attention</source>
+      <translation>확인 필요</translation>
+    </message>
+    <message>
+      <source>since {time}</source>
+      <translation>{time}부터</translation>
+    </message>
+    <message numerus="yes">
+      <source>and {n} more topics</source>
+      <translation>
+        <numerusform>외 토픽 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/flow/summary_scene.py</name>
+    <message>
+      <source>writes blocked</source>
+      <translation>쓰기 차단됨</translation>
+    </message>
+    <message>
+      <source>{count} of {total} with problems</source>
+      <translation>{total}개 중 {count}개에 문제</translation>
     </message>
   </context>
   <context>

@@ -476,6 +476,10 @@
       <translation>이 오프셋 삭제</translation>
     </message>
     <message>
+      <source>These numbers can change until the group is empty.</source>
+      <translation>그룹이 빌 때까지 이 수치는 바뀔 수 있습니다.</translation>
+    </message>
+    <message>
       <source>Offsets for {group} were reset</source>
       <translation>{group} 재설정됨</translation>
     </message>

@@ -1111,6 +1111,10 @@
   <context>
     <name>kafkalab/lab/containers/compose/cluster.py</name>
     <message>
+      <source>Services that are not started</source>
+      <translation>기타 서비스</translation>
+    </message>
+    <message>
       <source>Mounted files</source>
       <translation>마운트된 파일</translation>
     </message>
@@ -1125,10 +1129,6 @@
     <message>
       <source>The internal topic {topic} cannot be created: {cause}. Use --config to lower the replication factor.</source>
       <translation>내부 토픽 {topic}을(를) 생성할 수 없습니다: {cause}. --config로 복제 계수를 낮추세요.</translation>
-    </message>
-    <message>
-      <source>Services that are not started</source>
-      <translation>기타 서비스</translation>
     </message>
     <message>
       <source>Only one instance of service {service} is started.</source>
@@ -1296,6 +1296,10 @@
       <translation>다른 리스너가 {port} 포트를 사용하므로 {service} 서비스의 {listener} 리스너는 빈 포트를 사용합니다.</translation>
     </message>
     <message>
+      <source>Containers cannot use {host}, because this machine's clients need that listener. Use {service}:{port} in them.</source>
+      <translation>이 컴퓨터의 클라이언트가 해당 리스너를 사용해야 하므로 컨테이너는 {host} 주소를 사용할 수 없습니다. 컨테이너에서는 {service}:{port} 주소를 사용하세요.</translation>
+    </message>
+    <message>
       <source>The TLS listeners advertise localhost instead of {hosts}. If their certificates do not name localhost, map those names to 127.0.0.1 in your hosts file.</source>
       <translation>TLS 리스너가 {hosts} 대신 localhost를 알립니다. 인증서에 localhost가 없으면 hosts 파일에서 해당 이름을 127.0.0.1에 매핑하세요.</translation>
     </message>
@@ -1423,6 +1427,63 @@
     <message>
       <source>It depends on files or hosts that are only available in the containers. Set {keys} with --config.</source>
       <translation>컨테이너에서만 사용할 수 있는 파일이나 호스트가 필요합니다. --config로 {keys} 값을 설정하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/docker/choices.py</name>
+    <message>
+      <source>Data that will be deleted</source>
+      <translation>삭제될 데이터</translation>
+    </message>
+    <message>
+      <source>Compose recreates the Kafka containers. They lose the data that is not in named volumes or bind mounts.</source>
+      <translation>Compose가 Kafka 컨테이너를 다시 만듭니다. 이름 있는 볼륨이나 바인드 마운트에 없는 데이터는 유실됩니다.</translation>
+    </message>
+    <message>
+      <source>Copy this command, and run it when the cluster has started</source>
+      <translation>이 명령을 복사한 뒤 클러스터가 시작되면 실행하세요</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/docker/docker_cli.py</name>
+    <message>
+      <source>The docker command was not found. Install Docker, or use kafkalab compose override with another engine.</source>
+      <translation>docker 명령을 찾을 수 없습니다. Docker를 설치하거나 다른 엔진에서 kafkalab compose override를 사용하세요.</translation>
+    </message>
+    <message>
+      <source>Docker has no compose command. Install the Docker Compose plugin.</source>
+      <translation>Docker에 compose 명령이 없습니다. Docker Compose 플러그인을 설치하세요.</translation>
+    </message>
+    <message>
+      <source>Docker Compose {version} is too old. Update it to {needed} or later.</source>
+      <translation>Docker Compose {version} 버전은 너무 오래되었습니다. {needed} 이상으로 업데이트하세요.</translation>
+    </message>
+    <message>
+      <source>Docker is not running, or you may not use it. Start Docker, and check that docker ps works. {reason}</source>
+      <translation>Docker가 실행 중이 아니거나 사용 권한이 없습니다. Docker를 시작하고 docker ps가 동작하는지 확인하세요. {reason}</translation>
+    </message>
+    <message>
+      <source>Rootless Docker cannot reach this machine's loopback or bridge address. Run kafkalab compose up with --relay-host and another address of this machine. Other machines may be able to connect to that address.</source>
+      <translation>Rootless Docker는 이 컴퓨터의 루프백 주소나 브리지 주소에 연결할 수 없습니다. --relay-host에 이 컴퓨터의 다른 주소를 지정하여 kafkalab compose up을 실행하세요. 다른 컴퓨터도 그 주소에 연결할 수 있을지 모릅니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/docker/up.py</name>
+    <message>
+      <source>These services are already running in Docker: {names}. Stop them first: {command}</source>
+      <translation>다음 서비스가 이미 Docker에서 실행 중입니다: {names}. 먼저 중지하세요: {command}</translation>
+    </message>
+    <message>
+      <source>The container of {service} keeps its data in {path}, which is not a volume. Replacing it deletes that data.</source>
+      <translation>{service} 컨테이너는 볼륨이 아닌 {path}에 데이터를 저장합니다. 컨테이너를 교체하면 이 데이터가 삭제됩니다.</translation>
+    </message>
+    <message>
+      <source>Containers cannot reach KafkaLab at {host}, port {port}. If a firewall blocks them, allow Docker's networks to connect to that address. Also check that Docker runs on this machine, and that the network of {service} is not internal. To use another address, pass --relay-host.</source>
+      <translation>컨테이너가 {host}의 {port} 포트에 있는 KafkaLab에 연결할 수 없습니다. 방화벽이 차단한다면 Docker 네트워크에서 이 주소로 연결하도록 허용하세요. Docker가 이 컴퓨터에서 실행 중인지, {service}의 네트워크가 internal이 아닌지도 확인하세요. 다른 주소를 사용하려면 --relay-host를 지정하세요.</translation>
+    </message>
+    <message>
+      <source>docker compose {command} exited with status {status}. {output}</source>
+      <translation>docker compose {command} 명령이 종료 코드 {status}(으)로 종료되었습니다. {output}</translation>
     </message>
   </context>
   <context>
@@ -2509,6 +2570,10 @@
     <message>
       <source>Port {port} on {host} is in use by another process. If a container publishes this port, stop the container first.</source>
       <translation>{host}의 {port} 포트를 다른 프로세스가 사용 중입니다. 컨테이너가 이 포트를 게시하고 있다면 먼저 컨테이너를 중지하세요.</translation>
+    </message>
+    <message>
+      <source>Port {port} on {host} is needed for a relay, but is in use. Check whether the project is already running.</source>
+      <translation>릴레이에 필요한 {host}의 포트 {port}이(가) 이미 사용 중입니다. 프로젝트가 이미 실행 중인지 확인하세요.</translation>
     </message>
     <message>
       <source>Port {port} is assigned to both a broker and ZooKeeper. Choose port ranges that do not overlap.</source>

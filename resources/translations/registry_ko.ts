@@ -271,16 +271,16 @@
   <context>
     <name>kafkalab/registry/service.py</name>
     <message>
+      <source>The schema registry cannot listen on {host}, port {port}: {error}. Choose another port or host.</source>
+      <translation>스키마 레지스트리가 {host}의 포트 {port}에서 수신 대기할 수 없습니다: {error}. 다른 포트나 호스트를 선택하세요.</translation>
+    </message>
+    <message>
       <source>The cluster was closed.</source>
       <translation>클러스터가 닫혔습니다.</translation>
     </message>
     <message>
       <source>Creating topic {topic!r}</source>
       <translation>{topic} 토픽 생성</translation>
-    </message>
-    <message>
-      <source>The schema registry cannot listen on {host}, port {port}: {error}. Choose another port or host.</source>
-      <translation>스키마 레지스트리가 {host}의 포트 {port}에서 수신 대기할 수 없습니다: {error}. 다른 포트나 호스트를 선택하세요.</translation>
     </message>
   </context>
   <context>

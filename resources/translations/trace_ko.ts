@@ -208,6 +208,41 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/trace/scope_link.py</name>
+    <message>
+      <source>Last hour</source>
+      <translation>최근 1시간</translation>
+    </message>
+    <message>
+      <source>Last 24 hours</source>
+      <translation>최근 24시간</translation>
+    </message>
+    <message>
+      <source>Last 7 days</source>
+      <translation>최근 7일</translation>
+    </message>
+    <message>
+      <source>Any time</source>
+      <translation>전체 기간</translation>
+    </message>
+    <message>
+      <source>The search stopped after {size}. Offsets not searched in this time range: {count}. Raise the limit above to search them.</source>
+      <translation>{size}를 읽은 뒤 검색을 중단했습니다. 이 기간에서 검색하지 않은 오프셋: {count}개. 검색하려면 위에서 크기 제한을 늘리세요.</translation>
+    </message>
+    <message>
+      <source>Older offsets not searched: {count}. Widen the time range above to search them.</source>
+      <translation>검색하지 않은 이전 오프셋: {count}개. 검색하려면 위에서 기간을 넓히세요.</translation>
+    </message>
+    <message>
+      <source>No size limit</source>
+      <translation>크기 제한 없음</translation>
+    </message>
+    <message>
+      <source>Up to {size}</source>
+      <translation>최대 {size}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/trace/view.py</name>
     <message>
       <source>Key, ID or header value</source>
@@ -269,6 +304,12 @@
       <source>Searched {n} topics. New matches appear as they are written.</source>
       <translation>
         <numerusform>토픽 {n}개를 검색했습니다. 일치하는 새 레코드는 쓰이는 대로 나타납니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Searched {n} topics. New records are searched every {seconds} s.</source>
+      <translation>
+        <numerusform>토픽 {n}개를 검색했습니다. 새 레코드는 {seconds}초마다 검색합니다.</numerusform>
       </translation>
     </message>
     <message>

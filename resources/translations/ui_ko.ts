@@ -44,6 +44,10 @@
       <translation>창을 닫는 중입니다.</translation>
     </message>
     <message>
+      <source>The cluster was not changed.</source>
+      <translation>클러스터를 변경하지 않았습니다.</translation>
+    </message>
+    <message>
       <source>This is a bug in KafkaLab. See the log file for details.</source>
       <translation>KafkaLab의 버그입니다. 자세한 내용은 로그에 있습니다.</translation>
     </message>
@@ -123,6 +127,29 @@
     <message>
       <source>The cluster is not running.</source>
       <translation>클러스터가 실행 중이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/record_losses.py</name>
+    <message>
+      <source>Deleted records cannot be recovered.</source>
+      <translation>삭제된 레코드는 복구할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>If an offset moves forward or is deleted, the group can skip records.</source>
+      <translation>오프셋을 더 큰 값으로 옮기거나 삭제하면 그룹이 레코드를 건너뛸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>read_committed consumers skip the transaction's records.</source>
+      <translation>read_committed 컨슈머는 이 트랜잭션의 레코드를 건너뜁니다.</translation>
+    </message>
+    <message>
+      <source>Elects any live replica as leader. Records missing from that replica are lost.</source>
+      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+    <message>
+      <source>Depending on its current value, changing {config} can delete records.</source>
+      <translation>현재 값에 따라 {config} 변경으로 레코드가 삭제될 수 있습니다.</translation>
     </message>
   </context>
   <context>
@@ -3046,6 +3073,45 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/freshness.py</name>
+    <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Committed offsets</source>
+      <translation>커밋된 오프셋</translation>
+    </message>
+    <message>
+      <source>End offsets and lag</source>
+      <translation>끝 오프셋과 랙</translation>
+    </message>
+    <message>
+      <source>Sizes on disk</source>
+      <translation>디스크 사용량</translation>
+    </message>
+    <message>
+      <source>Topic configs</source>
+      <translation>토픽 설정</translation>
+    </message>
+    <message>
+      <source>Controllers</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>Reassignments</source>
+      <translation>재할당</translation>
+    </message>
+    <message>
+      <source>Eligible leader replicas</source>
+      <translation>리더 후보 복제본(ELR)</translation>
+    </message>
+    <message>
+      <source>Transactions</source>
+      <translation>트랜잭션</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/listings/client_entries.py</name>
     <message numerus="yes">
       <source>{name} ({n} members)</source>
@@ -3574,6 +3640,23 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/ranking/health.py</name>
+    <message>
+      <source>Brokers healthy</source>
+      <translation>브로커 정상</translation>
+    </message>
+    <message>
+      <source>1 group · {status}</source>
+      <translation>그룹 1개 · {status}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} groups in trouble</source>
+      <translation>
+        <numerusform>문제 있는 그룹 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/ranking/of_applications.py</name>
     <message>
       <source>Check its log, and start it again.</source>
@@ -3698,6 +3781,18 @@
       <translation>클러스터</translation>
     </message>
     <message numerus="yes">
+      <source>{n} partitions have no leader.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions are under-replicated.</source>
+      <translation>
+        <numerusform>파티션 {n}개의 복제본이 부족합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
       <source>{n} acknowledged records were lost.</source>
       <translation>
         <numerusform>확인 응답을 받은 레코드 {n}개가 유실되었습니다.</numerusform>
@@ -3762,6 +3857,109 @@
     <message>
       <source>{group} cannot read {partitions} because no leader is available.</source>
       <translation>{group} 그룹이 {partitions} 파티션을 읽을 수 없습니다. 리더가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/ranking/of_group_statuses.py</name>
+    <message>
+      <source>{group} is stuck at offset {offset} of {partition}.</source>
+      <translation>{group} 그룹이 {partition}의 오프셋 {offset}에서 멈춰 있습니다.</translation>
+    </message>
+    <message>
+      <source>{group} has stopped at offset {offset} of {partition}, and records are waiting.</source>
+      <translation>{group} 그룹이 {partition}의 오프셋 {offset}에서 중지되었고 레코드가 대기 중입니다.</translation>
+    </message>
+    <message>
+      <source>{group} keeps rebalancing, and does not get past offset {offset} of {partition}.</source>
+      <translation>{group} 그룹이 리밸런스를 반복하며 {partition}의 오프셋 {offset}에서 진행하지 못합니다.</translation>
+    </message>
+    <message>
+      <source>{group} is falling behind on {topic}.</source>
+      <translation>{group} 그룹이 {topic}에서 뒤처지고 있습니다.</translation>
+    </message>
+    <message>
+      <source>{group} looks abandoned.</source>
+      <translation>{group} 그룹은 더 이상 사용되지 않는 것 같습니다.</translation>
+    </message>
+    <message>
+      <source>{group} may be stuck at offset {offset} of {partition}.</source>
+      <translation>{group} 그룹이 {partition}의 오프셋 {offset}에서 멈췄을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{group} has no consumer for {topic}, and records are waiting from offset {offset} of {partition}.</source>
+      <translation>{group} 그룹에 {topic}의 컨슈머가 없고 {partition}의 오프셋 {offset}부터 레코드가 대기 중입니다.</translation>
+    </message>
+    <message>
+      <source>{group} keeps rebalancing.</source>
+      <translation>{group} 그룹이 리밸런스를 반복합니다.</translation>
+    </message>
+    <message>
+      <source>{group} may be falling behind on {topic}.</source>
+      <translation>{group} 그룹이 {topic}에서 뒤처지고 있을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>abandoned</source>
+      <translation>방치됨</translation>
+    </message>
+    <message>
+      <source>By its timestamp, the next record has waited for {span}.</source>
+      <translation>타임스탬프에 따르면 다음 레코드가 {span} 동안 대기했습니다.</translation>
+    </message>
+    <message>
+      <source>The committed offset has not moved since KafkaLab saw records waiting at {time}.</source>
+      <translation>{time}에 대기 중인 레코드를 확인한 뒤로 커밋된 오프셋이 바뀌지 않았습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} other partitions have stalled too.</source>
+      <translation>
+        <numerusform>다른 파티션 {n}개도 멈췄습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>KafkaLab saw it at work, but it now has no consumer for {topic}.</source>
+      <translation>동작하는 것을 확인했지만 지금은 {topic}의 컨슈머가 없습니다.</translation>
+    </message>
+    <message>
+      <source>It has not stayed stable since {time}.</source>
+      <translation>{time} 이후 안정 상태를 유지하지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>It commits offsets, but records arrive faster than it processes them.</source>
+      <translation>오프셋을 커밋하지만 처리 속도보다 레코드가 빨리 들어옵니다.</translation>
+    </message>
+    <message>
+      <source>It commits offsets, but its oldest waiting record was old at {time}, and its lag has not shrunk.</source>
+      <translation>오프셋을 커밋하지만 {time}에 이미 오래된 레코드가 대기 중이었고 랙이 줄지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>It has no members, and the records after its offsets in {topic} are old or deleted.</source>
+      <translation>멤버가 없고 {topic}에서 커밋된 오프셋 뒤의 레코드가 오래되었거나 삭제되었습니다.</translation>
+    </message>
+    <message>
+      <source>The committed offset of {group} in {partition} moved back from {old} to {new}.</source>
+      <translation>{partition}에서 {group} 그룹의 커밋된 오프셋이 {old}에서 {new}(으)로 되돌아갔습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} other partitions moved back too.</source>
+      <translation>
+        <numerusform>다른 파티션 {n}개도 되돌아갔습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Its offsets were reset, or a consumer committed an older offset. Records may be processed again.</source>
+      <translation>오프셋이 재설정되었거나 컨슈머가 이전 오프셋을 커밋했습니다. 레코드가 다시 처리될 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>rewound</source>
+      <translation>되감김</translation>
+    </message>
+    <message>
+      <source>Open {application}</source>
+      <translation>{application} 열기</translation>
+    </message>
+    <message>
+      <source>Show record</source>
+      <translation>레코드 보기</translation>
     </message>
   </context>
   <context>
@@ -3974,6 +4172,13 @@
     <message>
       <source>{name} (source)</source>
       <translation>{name} (소스)</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/state/group_statuses.py</name>
+    <message>
+      <source>keeps rebalancing</source>
+      <translation>리밸런스 반복</translation>
     </message>
   </context>
   <context>
@@ -4616,6 +4821,17 @@
     <message>
       <source>Fill in the required fields.</source>
       <translation>필수 항목을 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/changes/consent.py</name>
+    <message>
+      <source>Yes, change the attached cluster {cluster}</source>
+      <translation>예, 연결된 클러스터 {cluster}에 변경을 적용합니다</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
     </message>
   </context>
   <context>
@@ -5420,8 +5636,20 @@
   <context>
     <name>kafkalab/ui/shell/rewind/time_strip.py</name>
     <message>
+      <source>This page's leaders and offsets are current. Other pages, sizes and configs are refreshed less often.</source>
+      <translation>이 페이지의 리더와 오프셋은 최신입니다. 다른 페이지, 크기, 설정은 더 드물게 갱신됩니다.</translation>
+    </message>
+    <message>
+      <source>The age of this page's data. It grows while the window is unattended, or if the cluster is slow or very large.</source>
+      <translation>이 페이지의 데이터를 읽은 뒤 지난 시간입니다. 창을 사용하지 않거나 클러스터가 느리거나 매우 크면 늘어납니다.</translation>
+    </message>
+    <message>
       <source>These events were dropped because they arrived faster than the app could process them. Rates and offsets are not affected.</source>
       <translation>앱이 처리할 수 있는 것보다 빨리 도착한 이벤트입니다. 속도와 오프셋은 누락되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Partial data</source>
+      <translation>일부 데이터 없음</translation>
     </message>
     <message>
       <source>Cancel</source>
@@ -5446,6 +5674,10 @@
     <message>
       <source>You are already viewing live data.</source>
       <translation>이미 실시간 데이터를 보고 있습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster does not provide all of this data:</source>
+      <translation>클러스터가 다음 데이터를 모두 제공하지는 않습니다:</translation>
     </message>
     <message numerus="yes">
       <source>{n} events dropped</source>
