@@ -9,8 +9,9 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey
+from kafkalab.lab.attached.gauges import Gauges
 from kafkalab.lab.attached.survey import BrokerSurvey
-from kafkalab.lab.attached.topics import survey_topics
+from kafkalab.lab.attached.topics import TopicReadings
 from tests.support.fakes.fake_broker import FakeBroker
 from tests.support.waiting import wait_for
 
@@ -28,12 +29,18 @@ def test_an_attached_cluster_has_the_elr_of_all_pages() -> None:
                 lambda: all(partition.isr == (1,) for topic in client.metadata().topics.values() for partition in topic.partitions),
                 "broker 2 has left",
             )
-            survey_topics(survey := BrokerSurvey(client, None), client.metadata(), {}, {})
-    assert [survey.levels[PartitionKey(name, index)].elr for name, count in sizes.items() for index in range(count)] == [(2,)] * 8
+            gauges = Gauges()
+            topics = TopicReadings(gauges)
+            topics.update(client.metadata().topics)
+            survey = BrokerSurvey(client, None, 0.0)
+            for reading in topics.readings:
+                for job in reading.jobs():
+                    reading.keep(survey, job.subjects, reading.ask(survey, job.subjects))
+    assert [gauges.levels[PartitionKey(name, index)].elr for name, count in sizes.items() for index in range(count)] == [(2,)] * 8
 
 
 def test_a_cursor_that_does_not_move_ends_the_reading() -> None:
     page = {"next_cursor": {"topic_name": "a", "partition_index": 1}}
     broker = FakeBroker({ApiKey.DESCRIBE_TOPIC_PARTITIONS: lambda _: page})
     with broker, KafkaClient(lambda: [broker.address], "test") as client, pytest.raises(ClientError, match="page twice"):
-        BrokerSurvey(client, None).describe_topics(["a"])
+        BrokerSurvey(client, None, 0.0).describe_topics(["a"])
