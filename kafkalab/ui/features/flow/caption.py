@@ -55,6 +55,7 @@ class Subject:
     def __init__(self, cluster: ClusterModel, names: Sequence[str], now_ms: float) -> None:
         self.cluster = cluster
         self.now_ms = now_ms
+        self.is_project = not names
         self.topics = {topic.name: topic for topic in ([cluster.topics[name] for name in names] or cluster.user_topics)}
         self.partitions = [partition for topic in self.topics.values() for partition in topic.sorted_partitions]
         self.troubled = [each for each in self.partitions if len(each.isr) < len(each.replica_ids) or each.is_leaderless or each.waits]

@@ -20,6 +20,9 @@ def captions_of(subject: Subject, diagnoses: Sequence[Caption] = ()) -> list[Cap
     hints = [caption for caption in diagnoses if caption.tone not in MARKS]
     if fault is not None or has_controller_fault:
         captions = [fault, controllers if has_controller_fault else None, *problems, *hints]
+    elif problems and subject.is_project:
+        # The caption's counter then agrees with the top bar's.
+        captions = [cluster_notice(subject), *problems, *hints]
     else:
         captions = [cluster_notice(subject), *problems, broker_back(subject) or controllers or group_news(subject), *hints]
     found = [caption for caption in captions if caption is not None]

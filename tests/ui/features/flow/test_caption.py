@@ -212,6 +212,14 @@ def test_a_fault_comes_before_a_finding_and_a_finding_before_a_groups_state(scen
     assert [each.kind for each in scene.captions("orders", finding)] == [CaptionKind.SILENT_BROKER, CaptionKind.DIAGNOSIS]
 
 
+def test_the_project_graph_does_not_count_a_groups_state_among_its_findings(scene: Scene) -> None:
+    finding = Caption(CaptionKind.DIAGNOSIS, "A finding.", Tone.WARN)
+    scene.stopped_group()
+    subject = Subject(scene.model, [], scene.model.now_ms)
+    assert CaptionKind.STOPPED_GROUP in [each.kind for each in captions_of(subject)]
+    assert CaptionKind.STOPPED_GROUP not in [each.kind for each in captions_of(subject, [finding])]
+
+
 def test_a_new_group_that_reads_from_the_start_is_no_surprise(scene: Scene) -> None:
     scene.join(scene.model.partition(*ORDERS_0).log_start_offset)
     assert scene.captions()[0].kind is CaptionKind.HEALTHY
