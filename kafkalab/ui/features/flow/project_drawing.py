@@ -6,6 +6,7 @@ from collections import defaultdict
 from math import ceil
 from typing import Final
 
+from kafkalab.analysis.dead_letters import is_dead_letter_name
 from kafkalab.ui.features.flow.project_layers import Slot
 from kafkalab.ui.features.flow.project_layout import PlacedPart, Placement, Size, Style
 from kafkalab.ui.features.flow.project_scene import FACT_SEPARATOR, EdgeId, NodeId, ProjectGraph, ProjectNode
@@ -35,7 +36,7 @@ CARD: Final = Size(190, 42)
 LINE_HEIGHT: Final = 24
 """The height of a topic, and of an application in the compact style."""
 TITLE_WIDTH_MAX: Final = 320
-RATE_WIDTH, TOPIC_NOTE_WIDTH, STATUS_WIDTH = 30, 74, 92
+RATE_WIDTH, TOPIC_NOTE_WIDTH, STATUS_WIDTH, DEAD_LETTERS_WIDTH = 30, 74, 92, 112
 """The room after a title on the same line. A topic takes only as much of its room as it needs, but no less than ``RATE_WIDTH``."""
 NOTE_GAP: Final = 8
 PORT_STEP_MIN, PORT_STEP_MAX = 7, 22
@@ -58,8 +59,13 @@ def node_size(key: NodeId, title: str, style: Style, measure: Measure) -> Size:
     """Return the room that a node needs, whatever its state."""
     if _has_two_lines(key, style):
         return Size(max(_title_width(title, NAME, measure) + 2 * PADDING, CARD.width), CARD.height)
-    note_width = TOPIC_NOTE_WIDTH if key.kind == "topic" else STATUS_WIDTH
-    return Size(_title_width(title, STRONG, measure) + NOTE_GAP + note_width + 2 * PADDING, LINE_HEIGHT)
+    return Size(_title_width(title, STRONG, measure) + NOTE_GAP + _note_room(key) + 2 * PADDING, LINE_HEIGHT)
+
+
+def _note_room(key: NodeId) -> int:
+    if key.kind != "topic":
+        return STATUS_WIDTH
+    return DEAD_LETTERS_WIDTH if is_dead_letter_name(key.name) else TOPIC_NOTE_WIDTH
 
 
 def fitting_note(node: ProjectNode, room: float, measure: Measure) -> str:
@@ -113,13 +119,13 @@ class ProjectDrawing:
         if _has_two_lines(key, self._style):
             room = self._size(key).width - 2 * PADDING
         else:
-            room = TOPIC_NOTE_WIDTH if key.kind == "topic" else STATUS_WIDTH
+            room = _note_room(key)
         return fitting_note(self._graph.nodes[key], room, self._measure)
 
     def _box(self, key: NodeId, cell: Box, note: str) -> Box:
         width, height = self._size(key)
         if key.kind == "topic":
-            width -= TOPIC_NOTE_WIDTH - min(max(2 * ceil(self._measure(note, SMALL) / 2), RATE_WIDTH), TOPIC_NOTE_WIDTH)
+            width -= max(_note_room(key) - max(2 * ceil(self._measure(note, SMALL) / 2), RATE_WIDTH), 0)
         return cell.inset((cell.width - width) // 2, (cell.height - height) // 2)
 
     # --- edges ---------------------------------------------------------------------------------
@@ -144,7 +150,7 @@ class ProjectDrawing:
         for (slot, _), others in sides.items():
             box = boxes[slot]
             # A topic's narrowest width is used, so that its edges stay in place when its note changes.
-            width = self._size(slot.node).width - (TOPIC_NOTE_WIDTH - RATE_WIDTH if slot.node.kind == "topic" else 0)
+            width = self._size(slot.node).width - (_note_room(slot.node) - RATE_WIDTH if slot.node.kind == "topic" else 0)
             room = width - 2 * PADDING if self._style.is_down else box.height - 2
             is_joined = room / len(others) < PORT_STEP_MIN
             directions = sorted({is_write for _, is_write, _ in others})

@@ -219,6 +219,12 @@ def test_a_mark_loses_its_facts_and_then_its_words_but_keeps_its_symbol(note: st
     assert fitting_note(node, len(note), lambda text, font: len(text)) == note
 
 
+def test_a_dead_letter_topic_has_room_for_its_count() -> None:
+    node = ProjectNode("orders.DLT", "", warning="122 dead letters", tone=Tone.WARN)
+    drawing = draw(ProjectGraph({NodeId("topic", "orders.DLT"): node}, {})).drawing
+    assert "▲ 122 dead letters" in [figure.text for figure in drawing.figures if isinstance(figure, Text)]
+
+
 def add_group(model: ClusterModel, application: str, group_id: str, topic: str, client_id: str = "rdkafka") -> Group:
     """Add a consumer group to an application that reads ``topic``. The group has one member and an offset lag of 5."""
     member = GroupMemberLevel(member_id="1", instance_id=None, client_id=client_id, client_host="", assignment=((topic, 0),))
