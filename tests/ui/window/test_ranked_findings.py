@@ -10,11 +10,14 @@ from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSu
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey
 from kafkalab.ui.features.findings.counter import FindingsCounter
+from kafkalab.ui.features.flow.caption import Subject
+from kafkalab.ui.features.flow.caption_order import captions_of
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.ranking.entry import FINDINGS
+from kafkalab.ui.model.ranking.of_cluster import loss_words
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from tests.support.window import telemetry_samples as samples
@@ -104,6 +107,17 @@ def test_a_resolved_outage_says_how_many_records_it_lost(model, cluster, finding
     (outage,) = findings.resolved()
     assert (outage.rank, model.episodes.past_outages[0].lost) == (Rank.ERROR, lost)
     assert outage.text == snapshot
+
+
+def test_the_banner_and_the_caption_of_an_outage_say_whether_anything_was_lost(model, cluster, findings):
+    counts = (lg.ProducerCounts("shop", acknowledged=100),)
+    model.apply([], {lg.LedgerKey("orders"): lg.LedgerLevel(producers=counts)}, 0, model.now_ms)
+    cluster.kill(2)
+    cluster.run(model, 15_000)
+    verdict = loss_words(model.episodes.outage)
+    assert verdict
+    assert findings.about([Link.cluster()])[0].cause.endswith(verdict)
+    assert verdict in captions_of(Subject(model, [], model.now_ms))[0].text
 
 
 def test_an_outage_claims_no_safety_without_a_ledger(model, cluster):

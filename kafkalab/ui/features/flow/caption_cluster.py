@@ -21,6 +21,7 @@ from kafkalab.ui.model.listings.failover_outlook import (
     next_leader,
     recent_controller_election,
 )
+from kafkalab.ui.model.ranking.of_cluster import loss_so_far
 from kafkalab.ui.theme.formats import and_list, format_seconds, short_name
 
 LEADERS_NAMED_MAX: Final = 2
@@ -211,7 +212,8 @@ def _failed_over(subject: Subject) -> Caption | None:
         isr = tr("The ISR has shrunk to {brokers}.").format(brokers=_brokers(isrs.pop()))
     else:
         isr = tr("The ISRs have shrunk.")
-    return Caption(CaptionKind.FAILED_OVER, sentences(_state(broker), effect, isr), Tone.WARN, actions)
+    loss = loss_so_far(subject.cluster) if subject.is_project else ""
+    return Caption(CaptionKind.FAILED_OVER, sentences(_state(broker), loss, effect, isr), Tone.WARN, actions)
 
 
 def _catching_up(subject: Subject) -> Caption | None:

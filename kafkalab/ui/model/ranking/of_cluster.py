@@ -49,15 +49,13 @@ def _outage(cluster: ClusterModel) -> Entry | None:
     remedies = [action for action in notice.actions if action.is_command]
     showing = [NoticeAction(tr("Show {node}").format(node=node.name), "show", node.link) for node in away[:1]]
     episode = cluster.episodes.outage
-    # A loss shows only once every partition has a leader again.
-    loss = loss_words(episode) if episode is not None and away and not cluster.leaderless and cluster.attachment is None else ""
+    loss = loss_so_far(cluster) if away else ""
     return Entry(
         key=OUTAGE,
         rank=rank,
         title=join_names([node.title for node in away]) or tr("Cluster"),
         headline=notice.headline,
-        cause=notice.detail,
-        related=(loss,) if loss else (),
+        cause=f"{notice.detail} {loss}".strip(),
         since_ms=0.0 if episode is None else episode.since_ms,
         actions=(*remedies, *showing, *(action for action in notice.actions if action not in remedies)),
         marked=frozenset({node.link for node in away} or {Link.cluster()}),
@@ -82,6 +80,12 @@ def _polled_outage(cluster: ClusterModel) -> Entry | None:
         headline=" ".join(sentences),
         marked=frozenset({Link.cluster()}),
     )
+
+
+def loss_so_far(cluster: ClusterModel) -> str:
+    """Like :func:`loss_words`, for the current outage. A loss shows only once every partition has a leader again."""
+    episode = cluster.episodes.outage
+    return "" if episode is None or cluster.leaderless or cluster.attachment is not None else loss_words(episode)
 
 
 def loss_words(episode: OutageEpisode) -> str:
@@ -126,7 +130,7 @@ def _at_node(cluster: ClusterModel, outage: Entry, node: Node) -> Entry | None:
         actions.insert(0, NoticeAction(tr("Resume {node}").format(node=node.name), "resume", node.link))
     elif cluster.faults.of(node.node_id):
         actions.insert(0, NoticeAction(tr("Heal"), "heal", node.link))
-    cause = node.obstacle if node.state is NodeState.STARTING else " ".join((outage.cause, *outage.related))
+    cause = node.obstacle if node.state is NodeState.STARTING else outage.cause
     return replace(outage, headline=node_state_words(node), cause=cause, actions=tuple(actions))
 
 
