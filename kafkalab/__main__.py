@@ -9,6 +9,7 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.common.blocked_imports import block_hypothesis
 from kafkalab.tools.table import TOOLS, tool_of_program
 
 if TYPE_CHECKING:
@@ -34,9 +35,7 @@ def main() -> None:
 
 def _dispatch() -> None:
     """Use the executable's name to decide which command to run. If the name does not identify a command, use the first argument."""
-    # Prevent Hypothesis from being imported. Otherwise, kio would import it (if installed) to register test strategies, and a tool would
-    # take more than twice as long to run.
-    sys.modules.setdefault("hypothesis", None)  # type: ignore[arg-type]
+    block_hypothesis()
     program, *words = sys.argv
     # The launcher scripts in a bin directory pass their name as the first argument.
     if words and words[0] not in TOOLS and tool_of_program(words[0]) and not tool_of_program(program):

@@ -9,12 +9,14 @@ from __future__ import annotations
 import runpy
 import sys
 
+from kafkalab.engine.common.blocked_imports import block_hypothesis
 from kafkalab.engine.common.terminal_output import escape_output
 from kafkalab.lab.processes.app_nap import opt_out_of_app_nap
 from kafkalab.lab.processes.collector import collect_rarely
 
 if __name__ == "__main__":
     collect_rarely()
+    block_hypothesis()
     escape_output(only_on_terminal=True)
     opt_out_of_app_nap()
     runpy.run_module(sys.argv.pop(1), run_name="__main__", alter_sys=True)
