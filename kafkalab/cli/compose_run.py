@@ -93,7 +93,8 @@ class ComposeCommand:
 
     def cluster(self, host: str | None, first_port: int | None, *, is_headless: bool) -> int:
         """Run the cluster for a printed override, and return the exit status."""
-        request = relay_request(host or guess_relay_host(), first_port or default_first_port(self._options.read()))
+        host = host or guess_relay_host(lambda warning: typer.echo(warning, err=True))
+        request = relay_request(host, first_port or default_first_port(self._options.read()))
         cluster = self._read_cluster(request)
         typer.echo(f"Relays connect to {request.host}. To use another address, pass --relay-host to both commands.", err=True)
         return self._run(cluster, None, is_headless=is_headless)

@@ -15,7 +15,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
-from kafkalab.lab.containers.docker.docker_cli import DockerError, find_relay_host
+from kafkalab.lab.containers.docker.docker_cli import DockerError, find_relay_host, guess_relay_host
 from kafkalab.lab.containers.docker.up import EXIT_UNREACHABLE
 from tests.support.fakes.fake_docker import FakeDocker, container
 from tests.support.waiting import WAIT_S, wait_for
@@ -150,3 +150,11 @@ class TestRelayHost:
         docker.answer(info={"SecurityOptions": ["name=rootless"]})
         with pytest.raises(DockerError, match="--relay-host"):
             find_relay_host()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="loopback is the right address on other systems")
+def test_a_guessed_relay_host_comes_with_a_warning(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setenv("PATH", str(tmp_path))
+    warnings = []
+    assert guess_relay_host(warnings.append) == "127.0.0.1"
+    assert len(warnings) == 1

@@ -122,6 +122,9 @@ def read_compose(
         not_started = (service.name for service in (*selection.others, *selection.foreign) if service not in selection.replaced)
         report.ignore(translatable("Services that are not started"), *not_started)
     _check_services(project, selection, report)
+    if relay is None and (override := override_file(project.files[0])) and override not in project.files:
+        text = translatable("The override file {path} was not applied. To include it, pass its directory to --compose.")
+        report.warn(text.format(path=override))
     ids = _node_ids(selection)
     options = _with_zookeeper(options, selection, set(ids.values()), report)
     if selection.registry is not None:
@@ -239,10 +242,6 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
                 "are used."
             )
             report.warn(text.format(service=member.service.name))
-    if (override := override_file(project.files[0])) and override not in project.files:
-        report.warn(
-            translatable("The override file {path} was not applied. To include it, pass its directory to --compose.").format(path=override)
-        )
 
 
 def _report_misspelled_fields(service: Service, report: Report) -> None:

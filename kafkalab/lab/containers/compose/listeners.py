@@ -94,14 +94,13 @@ def map_listeners(
     closed = {name: reason for configs in reversed(list(brokers.values())) for name, reason in configs.closed.items()}
     for member, configs in brokers.items():
         listeners = list(_listeners_of(member, configs.settings))
-        if not serves_containers and any(listener.reach < Reach.INTERNAL for listener in listeners):
-            internal = [listener.name for listener in listeners if listener.reach is Reach.INTERNAL]
-            if relay_host is None:
-                report.ignore(translatable("Listeners that only containers can reach"), *internal)
-                listeners = [listener for listener in listeners if listener.name not in internal]
-            else:
-                # Only the relay has the container's port, and no client on this machine needs the advertised name.
-                listeners = [each._replace(port=0, advertised_host="") if each.name in internal else each for each in listeners]
+        internal = [] if serves_containers else [listener.name for listener in listeners if listener.reach is Reach.INTERNAL]
+        if relay_host is not None:
+            # Only the relay has the container's port, and no client on this machine needs the advertised name.
+            listeners = [each._replace(port=0, advertised_host="") if each.name in internal else each for each in listeners]
+        elif len(internal) < len(listeners):
+            report.ignore(translatable("Listeners that only containers can reach"), *internal)
+            listeners = [listener for listener in listeners if listener.name not in internal]
         obstacles = [closed.get(listener.name) for listener in listeners]
         if all(obstacles):
             raise ComposeError(f"Service {member.service.name}: {obstacles[0] if obstacles else 'the broker has no client listener.'}")

@@ -237,8 +237,8 @@ def _first_broker(project: Project, nodes: Sequence[Member], service_name: str |
         if service.errors and not service.image:
             raise ComposeError(service.errors[0])
     raise ComposeError(
-        f"{path} has no Kafka broker: no service has a known Kafka image or a broker's listener variables. If one of its services "
-        f"({names}) is a broker, select it with --compose-service."
+        f"{path} has no Kafka broker: no service has a known Kafka image or a broker's listener variables. If Kafka is in another "
+        f"Compose file, pass both files. If one of these services ({names}) is a broker, select it with --compose-service."
     )
 
 

@@ -41,12 +41,13 @@ def prepare_override(files: list[Path], *, kafka_defaults: bool) -> Prepared:
     """Plan the cluster, and write the override with which the user starts the containers."""
     options = ProjectOptions(tuple(files)).resolved()
     project = options.read()
-    host = guess_relay_host()
+    warnings: list[str] = []
+    host = guess_relay_host(warnings.append)
     cluster = read_compose(options.files, kafka_defaults=kafka_defaults, relay=relay_request(host, default_first_port(project)))
     path = save_override(options, override_text(project, cluster.relays, relay_target(host)), "manual")
     command = shell_line("docker", "compose", *replace(options, files=(*options.files, path)).arguments(), "up")
-    warning = translatable("Compose recreates the Kafka containers. They lose the data that is not in named volumes or bind mounts.")
+    warnings.append(translatable("Compose recreates the Kafka containers. They lose the data that is not in named volumes or bind mounts."))
     return Prepared(
         cluster.options,
-        {translatable("Copy this command, and run it when the cluster has started"): [command, warning], **cluster.report.sections()},
+        {translatable("Copy this command, and run it when the cluster has started"): [command, *warnings], **cluster.report.sections()},
     )

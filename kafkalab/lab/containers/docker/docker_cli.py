@@ -8,6 +8,7 @@ import os
 import re
 import subprocess
 import sys
+from collections.abc import Callable
 from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.common.endpoints import LOOPBACK
@@ -127,11 +128,18 @@ def find_relay_host() -> str:
     return LOOPBACK
 
 
-def guess_relay_host() -> str:
+def guess_relay_host(warn: Callable[[str], None]) -> str:
     """Like :func:`find_relay_host`, for a user who may run another engine. Without Docker, return the loopback address."""
     try:
         return find_relay_host()
     except DockerError:
+        if sys.platform == "linux":
+            warn(
+                translatable(
+                    "Docker did not name an address that its containers can reach, so the relays connect to loopback. On Linux, that "
+                    "works only with Docker Desktop. Start Docker first, or pass --relay-host."
+                )
+            )
         return LOOPBACK
 
 

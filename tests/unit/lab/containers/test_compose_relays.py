@@ -147,3 +147,8 @@ def test_header_comes_before_tls_and_does_not_change_the_clients_address(isolati
             secured.sendall(b"".join(codec.encode_request(ApiKey.METADATA, 1, 1, "rdkafka", {"topics": []})))
             row = wait_for(lambda: next(iter(host.requests(app="billing")), None), "the request")
             assert row.connection.address == "{}:{}".format(*secured.getsockname())
+
+
+def test_a_project_that_publishes_no_port_takes_none() -> None:
+    cluster = planned(kafka=broker(advertised_listeners="PLAINTEXT://kafka:9092"))
+    assert [node.ports for node in cluster.options.nodes if node.ports] == [{"PLAINTEXT": 0}]
