@@ -402,3 +402,9 @@ def test_a_saved_file_with_a_compose_source_opens(tmp_path: Path) -> None:
     options = from_json("shop", content.replace("DIRECTORY", tmp_path.as_posix()).encode()).options
     assert options.compose_source == ComposeSource(("/shop/docker/compose.yaml",), "kafka", ("/shop/.env",), "/shop")
     assert options.nodes[0].advertised_hosts == {"SSL": "kafka"}
+
+
+def test_a_saved_file_with_a_project_directory_opens(tmp_path: Path) -> None:
+    content = '{"version": 1, "options": {"data_dir": "DIRECTORY", "compose_source": {"paths": ["/a/b.yaml"], "directory": "/shop"}}}'
+    options = from_json("shop", content.replace("DIRECTORY", tmp_path.as_posix()).encode()).options
+    assert options.compose_source == ComposeSource(("/a/b.yaml",), directory="/shop")
