@@ -104,11 +104,23 @@ def _on_membership(client: TrackedClient, sample: Sample) -> None:
         session.has_left = True
         session.disconnect(sample.connection, sample.at_ms)
         return
+    if latest in (None, session) and session.protocol == "manual" and _continues_membership(sample):
+        # The join was not seen, so the fetches before this heartbeat were the member's too.
+        session.started_ms = min(session.started_ms, _opened_ms(row))
     session.protocol = _PROTOCOLS[row.api_key]
     add_names(session.topics, row.topics)
     if row.is_delivered and not row.error_code:
         session.has_joined = True
         client.instance.reach("joined")
+
+
+def _continues_membership(sample: Sample) -> bool:
+    """Whether a request is a heartbeat of a member that has joined before."""
+    return sample.row.api_key == ApiKey.HEARTBEAT or getattr(sample.request, "member_epoch", 0) > 0
+
+
+def _opened_ms(row: Row) -> float:
+    return row.connection.opened_ms + row.connection.wall_offset_ms
 
 
 def _offsets(client: TrackedClient, sample: Sample) -> None:
@@ -125,8 +137,7 @@ def _offsets(client: TrackedClient, sample: Sample) -> None:
 def _on_fetch(client: TrackedClient, sample: Sample) -> None:
     row = sample.row
     client.reads_committed = bool(sample.request.isolation_level)
-    opened_ms = row.connection.opened_ms + row.connection.wall_offset_ms
-    sources = (Source(client, topic, sample.connection, opened_ms, sample.at_ms) for topic in row.topics)
+    sources = (Source(client, topic, sample.connection, _opened_ms(row), sample.at_ms) for topic in row.topics)
     readings = {source.topic: reading_of(source, source.groups) for source in sources}
     for part in sample.partitions:
         if part.error_code or part.topic not in readings:

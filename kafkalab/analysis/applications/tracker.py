@@ -257,7 +257,10 @@ def _record_assignment(application: Application, group_id: str, group: GroupLeve
             if session is not None and session.has_joined:
                 instance.reach("assigned")
                 session.keeps_membership = group.streams is not None or member.instance_id is not None
-                add_names(session.topics, {topic for topic, _ in member.assignment})
+                topics = {topic for topic, _ in member.assignment}
+                add_names(session.topics, topics)
+                for topic in topics:
+                    recount(application, topic)
 
 
 def _disconnect(client: TrackedClient, sample: Sample) -> None:
