@@ -326,4 +326,5 @@ def _learn(topic: TopicPace, advances: list[_Advance], standings: list[Standing]
     if trend.growth is None and (was_held or has_stopped_partition):
         trend.restart()
     left = [standing.left or LagBounds(standing.backlog, standing.backlog) for standing in standings]
-    trend.add(records, LagBounds(sum(lag.least for lag in left), sum(lag.most for lag in left)), now_ms)
+    total = LagBounds(sum(lag.least for lag in left), sum(lag.most for lag in left))
+    trend.add(records, total, now_ms, ends_outage=any(wait.held_ms and wait.is_delayed for wait in ended))

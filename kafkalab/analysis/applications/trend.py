@@ -83,8 +83,11 @@ class Trend:
         self._low = math.inf
         self._rise = None
 
-    def add(self, records: int, left: LagBounds, now_ms: float) -> None:
-        """Record a commit that covered ``records`` records, and the lag that it left."""
+    def add(self, records: int, left: LagBounds, now_ms: float, *, ends_outage: bool = False) -> None:
+        """Record a commit that covered ``records`` records, and the lag that it left.
+
+        :param ends_outage: whether a fault delayed the commit. The input may have stopped too, so a level lag is no sign of a recovery.
+        """
         lag = left.least
         earlier_records = self._recent[-1].total_records if self._recent else 0
         commit = _Commit(now_ms, lag, left.most, earlier_records + records)
@@ -100,6 +103,8 @@ class Trend:
             self._rise = None
         elif self._rise is None:
             self._rise = _Rise(start=commit, peak=commit)
+        elif ends_outage:
+            self._rise.peak = commit
         elif lag > self._rise.peak.lag:
             self._add_peak(self._rise, commit, margin)
         elif self.growth is not None and _has_leveled_off(self._rise, commit, self.growth):

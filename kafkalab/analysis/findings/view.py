@@ -78,6 +78,7 @@ class ClusterMirror:
         """Maps each handshake failure message to its failure category."""
         self._nearest: Recent[tuple[str, int], str] = Recent(200)
         self._group_clients: Recent[tuple[str, str], Client] = Recent()  # keyed by group and client id
+        self._member_applications: Recent[str, str] = Recent(CLIENTS_MAX)  # keyed by member id
         self._closed: Recent[ConnectionId, None] = Recent()
         self._rebalanced_ms: Recent[str, float] = Recent()
 
@@ -100,11 +101,12 @@ class ClusterMirror:
     def client_of(self, member: lv.GroupMemberLevel) -> Client:
         """Return the client that a group member belongs to.
 
-        Identify the client from the member's captured join request if possible. The coordinator's information can be incomplete: after a
-        failover, the new coordinator knows only the client id.
+        After a failover, the new coordinator knows only the client id. So the member's captured join request decides, or else the last
+        coordinator that knew its instance.
         """
-        joined = self.members.get(member.member_id)
-        return Client(member.application, member.client_id) if joined is None else joined.client
+        if (joined := self.members.get(member.member_id)) is not None:
+            return joined.client
+        return Client(self._member_applications.get(member.member_id, member.application), member.client_id)
 
     def client_in(self, group_id: str, client_id: str) -> Client:
         """Return the most recently seen client with this client id in the group."""
@@ -162,6 +164,9 @@ class ClusterMirror:
             _store(self.topics, topic_key.topic, topic)
         for group_key, group in changes.of(lv.GroupKey):
             _store(self.groups, group_key.group_id, group)
+            for member in () if group is None else group.members:
+                if member.instance:
+                    self._member_applications[member.member_id] = member.application
         for group_id, group in self.groups.items():
             if group.state in REBALANCING:
                 self._rebalanced_ms[group_id] = self.now_ms

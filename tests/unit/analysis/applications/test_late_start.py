@@ -1,7 +1,11 @@
 """Tests for applications that were already at work when request capture began."""
 
+from dataclasses import replace
+
 import pytest
 
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry import levels as lv
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.findings.test_consumers import heartbeat
 from tests.unit.analysis.requests.rows import fetched, row_of
@@ -40,3 +44,35 @@ def test_another_client_of_a_members_process_still_reads_without_a_group(world):
     world.client_id = "pay-api"
     world.run(1, lambda: show_membership(world), world.process)
     assert groups_read(world) == ["", "billing"]
+
+
+def fail_over(world):
+    """Kill the coordinator. Until the next heartbeat, its successor knows only the members' client ids."""
+    world.event(ev.NodeKilled, node_id=2, cause="")
+    world.run(8, world.arrive)
+    group = world.cluster.groups["billing"]
+    members = tuple(replace(member, application="", instance="") for member in group.members)
+    world.cluster.take_levels({lv.GroupKey("billing"): replace(group, coordinator_id=3, members=members)})
+    world.run(2, world.arrive)
+    world.cluster.take_levels({lv.GroupKey("billing"): replace(group, coordinator_id=3)})
+
+
+def work_slowly(world, seconds):
+    return world.run(seconds, world.arrive, world.fetch, lambda: world.commit(world.committed + 1))
+
+
+def test_a_slow_consumer_keeps_falling_behind_through_a_coordinator_failover(world):
+    show_membership(world)
+    work_slowly(world, 90)
+    before = world.findings["falling-behind"]
+    fail_over(world)
+    assert work_slowly(world, 30) == ["falling-behind"]
+    assert world.findings["falling-behind"].first_ms == before.first_ms
+
+
+def test_a_backlog_from_a_coordinator_failover_is_not_falling_behind(world):
+    show_membership(world)
+    world.work(90)
+    fail_over(world)
+    assert world.run(60, world.arrive, world.fetch, lambda: world.commit(world.committed + 2)) == ["ok"]
+    assert not world.findings

@@ -139,6 +139,18 @@ def test_a_slow_consumer_falls_behind_with_measured_rates(working):
     assert working.work(1) == ["ok"] and not working.findings
 
 
+def test_an_outage_that_also_stops_the_input_does_not_end_falling_behind(working):
+    def commit_one():
+        working.commit(working.committed + 1)
+
+    working.run(90, working.arrive, working.fetch, commit_one)
+    working.event(ev.NodeKilled, node_id=1, cause="")
+    working.run(120)
+    working.event(ev.NodeResumed, node_id=1, cause="")
+    assert working.run(5, commit_one) == ["falling-behind"]
+    assert working.run(60, commit_one) == ["falling-behind", "ok"]
+
+
 def test_a_consumer_that_never_commits_is_judged_by_its_fetches(world):
     world.join()
     assert world.run(120, world.arrive, world.fetch) == ["ok"]
