@@ -69,6 +69,8 @@ class RecordDiagnosis(OutcomeDiagnosis):
         self._reported_ms: Recent[tuple[Client, str], float] = Recent()
         self._bases: Recent[tuple[Client, str], _Basis] = Recent(FINDINGS_PER_KIND_MAX)
         self._places: Recent[tuple[Client, str], _Place] = Recent(FINDINGS_PER_KIND_MAX)
+        self._skipped: Recent[tuple[Client, str], Finding] = Recent(FINDINGS_PER_KIND_MAX)
+        """The findings that a skip has resolved, as they were before it. They are kept until their application runs again."""
 
     def is_new(self, reading: Reading, progress: Progress) -> bool:
         """Whether the consumer has received any records since this problem was last reported."""
@@ -166,8 +168,22 @@ class RecordDiagnosis(OutcomeDiagnosis):
 
     def expire_stale(self) -> None:
         for key in [key for key, finding in self.findings.items() if self._is_skipped(finding)]:
+            self._skipped[key] = self.findings[key]
             self.resolve(*key)
+        for key, finding in list(self._skipped.items()):
+            if not self.has_ended(finding):
+                del self._skipped[key]
+            elif self._is_skip_undone(finding):
+                self.findings[key] = self._skipped.pop(key)
         super().expire_stale()
+
+    def _is_skip_undone(self, finding: Finding) -> bool:
+        """Whether a restart would again receive the record that the consumer had not got past."""
+        place = self._places.get((Client.of(finding), finding.subject))
+        if place is None or place.suspect.progress.is_committed(finding.offset):
+            return False
+        level = self.cluster.view.get(GroupOffsetKey(finding.group, finding.topic, finding.partition))
+        return level is not None and level.offset <= finding.offset and self.still_holds(finding)
 
     def _is_skipped(self, finding: Finding) -> bool:
         """Whether the group of an application that has ended was moved past the finding's record after the report."""

@@ -252,6 +252,35 @@ def test_a_reset_past_the_record_resolves_the_finding_before_a_restart(working, 
     assert set(working.findings) == kinds
 
 
+@pytest.mark.parametrize("offset", [24, 15], ids=["at the record", "before it"])
+def test_undoing_a_skip_reopens_the_finding(working, offset):
+    working.diagnoses.append(QuitsAfterBatch(working.cluster))
+    crash_at_a_bad_record(working)
+    before = working.findings
+    reset_offset(working, 25)
+    working.run(120, working.arrive)
+    reset_offset(working, offset)
+    working.run(120, working.arrive)
+    assert working.findings == before
+    reset_offset(working, 25)
+    assert not working.findings
+
+
+def test_a_rewind_after_a_later_run_does_not_reopen_a_skipped_finding(working, monkeypatch):
+    working.diagnoses.append(QuitsAfterBatch(working.cluster))
+    crash_at_a_bad_record(working)
+    reset_offset(working, 25)
+    monkeypatch.setitem(WHO, "instance", "4322")
+    working.is_alive = True
+    working.join()
+    working.work(5)
+    working.leave()
+    working.exit()
+    working.run(5)
+    reset_offset(working, 24)
+    assert not working.findings
+
+
 def test_a_record_that_was_skipped_on_purpose_is_not_blamed_on_the_crashed_process(working, monkeypatch):
     crash_at_a_bad_record(working)
     reset_offset(working, 25)
