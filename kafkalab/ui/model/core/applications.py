@@ -39,8 +39,11 @@ class TopicTraffic:
     is_remembered: bool = False  # the topic was used only before the cluster's start
 
     def count(self, records: int, now_ms: float) -> None:
-        """Update the record rate, given the cumulative record count."""
-        if not self.counts or records < self.counts[-1][1]:
+        """Update the record rate, given the cumulative record count.
+
+        The first count above 0 is only a baseline, because it includes the records from before the application was first seen.
+        """
+        if not self.counts or not 0 < self.counts[-1][1] <= records:
             self.counts = ((now_ms, records),)
         elif records > self.counts[-1][1]:
             window_start_ms = now_ms - (SPARSE_WINDOW_MS if 0 < self.rate < SPARSE_RATE_MAX else RATE_WINDOW_MS)

@@ -158,6 +158,15 @@ def test_a_late_summary_does_not_inflate_the_rate() -> None:
     assert traffic.rate == 1
 
 
+def test_the_records_from_before_the_first_count_do_not_inflate_the_rate() -> None:
+    traffic = TopicTraffic()
+    rates = []
+    for records, at_ms in [(0, 0), (25, 500), (26, 2_500)]:
+        traffic.count(records, at_ms)
+        rates.append(traffic.rate)
+    assert rates == [0, 0, 0.5]
+
+
 def test_a_withdrawn_summary_removes_an_application_that_was_never_connected() -> None:
     model, keys = ClusterModel(), [ApplicationKey("rdkafka"), ApplicationKey("import.py")]
     model.apply([], {key: ApplicationSummary(name=key.name) for key in keys}, 0, 1_000)
