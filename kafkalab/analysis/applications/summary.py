@@ -126,6 +126,7 @@ def _instance(instance: Instance) -> InstanceSummary:
         consumers=tuple(consumer for client in clients for consumer in _consumers(client)),
         exit_status=instance.exit_status,
         known_by=known_by(instance),
+        is_seen_from_start=instance.is_seen_from_start,
     )
 
 

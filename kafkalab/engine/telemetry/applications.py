@@ -147,6 +147,8 @@ class InstanceSummary(NamedTuple):
     """The process's exit status, which is known only if KafkaLab started the process."""
     known_by: KnownBy | None = None
     """How the instance is told from others. Only a ``process`` is known to run or to have exited. None in older recordings."""
+    is_seen_from_start: bool = True
+    """False if the instance may have been connected before ``started_ms``, for example because request capture began later."""
 
     @property
     def is_running(self) -> bool:

@@ -61,7 +61,9 @@ def happenings(cluster: ClusterModel, application: Application | None, group: Gr
 def _of_application(cluster: ClusterModel, application: Application) -> Iterator[Happening]:
     for instance in () if application.summary is None else application.summary.instances:
         name = instance_words(instance.id)
-        if instance.id.isdigit():
+        if not instance.is_seen_from_start:
+            yield Happening(instance.started_ms, "●", tr("First seen ({instance})").format(instance=name))
+        elif instance.id.isdigit():
             yield Happening(instance.started_ms, "●", tr("Started ({instance})").format(instance=name), marker=tr("started"))
         else:
             yield Happening(instance.started_ms, "●", tr("Connected ({instance})").format(instance=name), marker=tr("connected"))

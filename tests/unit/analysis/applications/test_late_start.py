@@ -76,3 +76,10 @@ def test_a_backlog_from_a_coordinator_failover_is_not_falling_behind(world):
     fail_over(world)
     assert world.run(60, world.arrive, world.fetch, lambda: world.commit(world.committed + 2)) == ["ok"]
     assert not world.findings
+
+
+@pytest.mark.parametrize(("age_ms", "is_seen_from_start"), [(0, True), (90_000, False)])
+def test_an_older_connection_shows_that_the_start_was_missed(world, age_ms, is_seen_from_start):
+    world.send(heartbeat(connection={"opened_ms": world.cluster.now_ms - age_ms}))
+    world.run(1)
+    assert world.summary.instances[0].is_seen_from_start is is_seen_from_start
