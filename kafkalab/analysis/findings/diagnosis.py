@@ -209,10 +209,13 @@ class ClientDiagnosis:
         elif not finding.is_over or text is not finding.text:
             self._end(key, joined((text, translatable("This problem has been resolved.")), " "))
 
+    def is_stale(self, finding: Finding) -> bool:
+        return self.cluster.now_ms - finding.last_ms > self.lasts_ms and not self.still_holds(finding)
+
     def expire_stale(self) -> None:
         """Expire any finding that has not been reported again within ``lasts_ms``."""
         for key, finding in list(self.findings.items()):
-            if finding.is_over or self.cluster.now_ms - finding.last_ms <= self.lasts_ms or self.still_holds(finding):
+            if finding.is_over or not self.is_stale(finding):
                 continue
             if self.lasts_ms:
                 self._end(key, finding.text)

@@ -183,7 +183,11 @@ class RecordDiagnosis(OutcomeDiagnosis):
         if place is None or place.suspect.progress.is_committed(finding.offset):
             return False
         level = self.cluster.view.get(GroupOffsetKey(finding.group, finding.topic, finding.partition))
-        return level is not None and level.offset <= finding.offset and self.still_holds(finding)
+        if level is None:
+            is_back = place.suspect.progress.committed is None and finding.group in self.cluster.groups
+        else:
+            is_back = level.offset <= finding.offset
+        return is_back and not self.is_stale(finding)
 
     def _is_skipped(self, finding: Finding) -> bool:
         """Whether the group of an application that has ended was moved past the finding's record after the report."""

@@ -266,6 +266,17 @@ def test_undoing_a_skip_reopens_the_finding(working, offset):
     assert not working.findings
 
 
+def test_undoing_a_skip_that_gave_the_group_its_first_offset_reopens_the_finding(world):
+    world.diagnoses.append(QuitsAfterBatch(world.cluster))
+    world.join()
+    crash_at_a_bad_record(world)
+    reset_offset(world, 5)
+    assert not world.findings
+    world.cluster.take_levels({GroupOffsetKey("billing", "orders", 0): None})
+    world.run(1)
+    assert set(world.findings) == {"quits-after-batch"}
+
+
 def test_a_rewind_after_a_later_run_does_not_reopen_a_skipped_finding(working, monkeypatch):
     working.diagnoses.append(QuitsAfterBatch(working.cluster))
     crash_at_a_bad_record(working)
