@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.failure_headers import SOURCE_RANK, UNQUALIFIED_RANK, Field, Role, certain_headers, role_of
@@ -14,6 +14,7 @@ Header = tuple[str, bytes | None]
 MESSAGE_LENGTH_MAX: Final = 500
 JSON_HEADER_BYTES_MAX: Final = 32_768
 _DEAD_LETTER_NAME: Final = re.compile(r"(?<![a-z])(?:dlq|dlt|dead.?letters?)(?![a-z])", re.IGNORECASE)
+_DEAD_LETTER_PART: Final = re.compile(rf"([._-]*){_DEAD_LETTER_NAME.pattern}(?:[._-](?:queue|topic)(?![a-z]))?([._-]*)", re.IGNORECASE)
 _RETRY_NAME: Final = re.compile(r"retry|retries", re.IGNORECASE)
 _TOPIC_NAME: Final = re.compile(rb"[\w.-]{1,249}")
 _DIGITS: Final = re.compile(rb"-?\d{1,19}")
@@ -74,10 +75,6 @@ class DeadLetter(NamedTuple):
         """The error with ``#`` in place of its numbers and ids, so that failures with the same cause have the same text."""
         message = _WORD.sub(lambda word: "#" if any(map(str.isdigit, word[0])) else word[0], self.message)
         return self._replace(message=message).error
-
-    def kept_headers(self, headers: Iterable[Header]) -> tuple[Header, ...]:
-        """Return the headers that a resent copy of the dead letter keeps."""
-        return tuple(header for header in headers if header[0] not in self.error_headers)
 
 
 class _OwnHeader(NamedTuple):
@@ -180,6 +177,31 @@ def dead_letter_of(topic: str, headers: Sequence[Header]) -> DeadLetter | None:
 
 def is_dead_letter_name(topic: str) -> bool:
     return _DEAD_LETTER_NAME.search(topic) is not None
+
+
+def implied_topic(name: str, topics: Container[str]) -> str:
+    """Guess from a dead-letter topic's name which of the topics it serves. Return an empty string if the name points to none."""
+    if (part := _DEAD_LETTER_PART.search(name)) is None:
+        return ""
+    rest = list(filter(None, (name[: part.start()], name[part.end() :])))
+    guesses = (*(separator.join(rest) for separator in part.groups()), _DEAD_LETTER_NAME.sub("", name).strip("._-"))
+    return next((guess for guess in guesses if guess in topics), "")
+
+
+def failure_headers_of(topic: str, headers: Sequence[Header]) -> frozenset[str]:
+    """Name the headers that a resent copy of a record of ``topic`` does not keep.
+
+    A retry counter does not make a record a dead letter. But a copy from a dead-letter topic that kept it would have no attempts left.
+    """
+    if (letter := dead_letter_of(topic, headers)) is not None:
+        return letter.error_headers
+    return certain_headers((name for name, _ in headers if role_of(name)), ()) if is_dead_letter_name(topic) else frozenset()
+
+
+def kept_headers(topic: str, headers: Sequence[Header]) -> tuple[Header, ...]:
+    """Return the headers that a resent copy of a record of ``topic`` keeps."""
+    removed = failure_headers_of(topic, headers)
+    return tuple((name, content) for name, content in headers if name not in removed)
 
 
 def is_retry_name(topic: str) -> bool:

@@ -108,7 +108,7 @@ def conventions_of(client: KafkaClient, topic: str, registry: RegistryAddress | 
     :raises Cancelled: if the client is cancelled.
     :raises FormatError: if the schema registry is unavailable.
     """
-    partition_count, latest = _sample(client, topic)
+    partition_count, latest = sample_topic(client, topic)
     partitions = {record.key: record.partition for record in latest if record.key}
     found = hash_that_explains(partitions, partition_count, likely_hashes) if partition_count > 1 else None
     if found is not None:
@@ -133,7 +133,8 @@ def latest_records(logs: FetchedLogs, ranges: Mapping[int, range], per_partition
     return [record for record in scan if record is not None and record.is_data]
 
 
-def _sample(client: KafkaClient, topic: str) -> tuple[int, list[ListedRecord]]:
+def sample_topic(client: KafkaClient, topic: str) -> tuple[int, list[ListedRecord]]:
+    """Return a topic's number of partitions, and those of its latest records that can be read now, oldest first."""
     partition_count = 0
     try:
         partition_count = len(client.retry(lambda: client.topic(topic, fresh=True), timeout_s=RETRY_S).partitions)

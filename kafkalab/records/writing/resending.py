@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import Final, Literal
 
-from kafkalab.analysis.dead_letters import DeadLetter, Origin, dead_letter_of
+from kafkalab.analysis.dead_letters import DeadLetter, Origin, dead_letter_of, failure_headers_of, implied_topic, kept_headers
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import TopicMetadata
 from kafkalab.engine.common.ids import TopicPartition
@@ -20,6 +20,7 @@ from kafkalab.records.writing.overwrites import Overwrite, compaction_of, find_l
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.routing import LikelyHashes, Router
 from kafkalab.records.writing.sending import Sending
+from kafkalab.records.writing.value_kinds import KindCheck, KindMismatch
 
 RECORDS_MAX: Final = 10_000
 BYTES_MAX: Final = 200_000_000
@@ -41,6 +42,8 @@ class Version:
     copy_offset: int | None = None
     """Where the same key and value were written to the target after the selected record. None if no such record was found."""
     overwrite: Overwrite | None = None
+    mismatch: KindMismatch | None = None
+    """Set if the value comes from another topic, and does not look like those in the target."""
 
 
 @dataclass(slots=True, eq=False)
@@ -50,6 +53,8 @@ class Resend:
     selected: ListedRecord
     letter: DeadLetter | None
     candidate: Candidate | None
+    guessed_topic: str = ""
+    """The topic that the name of its dead-letter topic implies, if no header names one."""
     versions: dict[Choice, Version] = field(default_factory=dict)
     """Empty if the record cannot be resent."""
     choice: Choice | None = None
@@ -62,6 +67,11 @@ class Resend:
     @property
     def origin(self) -> Origin | None:
         return None if self.letter is None else self.letter.origin
+
+    @property
+    def original_topic(self) -> str:
+        """Where the record failed, or probably did. Empty if that is unknown."""
+        return self.guessed_topic if self.origin is None else self.origin.topic
 
     @property
     def version(self) -> Version | None:
@@ -82,7 +92,7 @@ class Resend:
     @property
     def removed_headers(self) -> frozenset[str]:
         """The names of the headers that are removed, if the dead letter itself is sent."""
-        return self.letter.error_headers if self.letter is not None and self.choice == "selected" else frozenset()
+        return failure_headers_of(self.selected.topic, self.selected.headers) if self.choice == "selected" else frozenset()
 
     @property
     def copy_offset(self) -> int | None:
@@ -106,9 +116,12 @@ class Resending:
             Resend(record, dead_letter_of(record.topic, record.headers), candidate)
             for record, candidate in zip(selected, find_candidates(client, selected, topics), strict=True)
         ]
+        for resend in self.resends:
+            if resend.origin is None:
+                resend.guessed_topic = implied_topic(resend.selected.topic, topics)
         self._may_overwrite = False
         self._queues: list[tuple[list[Resend], Sending]] | None = None
-        names = [topic or (resend.origin.topic if resend.origin else "") for resend in self.resends]
+        names = [topic or resend.original_topic for resend in self.resends]
         self._compaction = compaction_of(client, topics.keys() & names)
         router = Router(client, likely_hashes)
         for resend, name in zip(self.resends, names, strict=True):
@@ -117,6 +130,7 @@ class Resending:
                 _add_versions(resend, topics[name], router, needs_key=bool(self._compaction[name]))
         self.unexplained_topics = router.unexplained_topics
         self._find_copies(client)
+        self._find_mismatches(client)
         self._find_overwrites(client)
 
     @property
@@ -187,6 +201,14 @@ class Resending:
                 # Some frameworks give a dead letter the timestamp of its original.
                 if copy and copy.timestamp_ms > resend.selected.timestamp_ms and Origin(*target, copy.offset) != version.source:
                     version.copy_offset = copy.offset
+
+    def _find_mismatches(self, client: KafkaClient) -> None:
+        check = KindCheck(client)
+        for resend in self.resends:
+            for choice, version in resend.versions.items():
+                read_from = resend.original_topic if choice == "original" else resend.selected.topic
+                if read_from != version.target.topic:
+                    version.mismatch = check.mismatch(version.target.topic, version.content.value, version.content.headers)
 
     def _find_overwrites(self, client: KafkaClient) -> None:
         for target, entries in self._versions_by_target().items():
@@ -264,21 +286,21 @@ def _add_versions(resend: Resend, topic: TopicMetadata, router: Router, *, needs
 def _sendable_records(resend: Resend) -> dict[Choice, tuple[ListedRecord, Origin | None]]:
     """Return the records whose contents can be sent, each with its :attr:`Version.source`."""
     selected, letter, candidate = resend.selected, resend.letter, resend.candidate
+    copy = selected._replace(headers=kept_headers(selected.topic, selected.headers))
     if letter is None:
-        return {"selected": (selected, Origin(selected.topic, selected.partition, selected.offset))}
+        return {"selected": (copy, Origin(selected.topic, selected.partition, selected.offset))}
     records: dict[Choice, tuple[ListedRecord, Origin | None]] = {}
     if candidate is not None and candidate.match.verdict != "other":
         records["original"] = candidate.record, letter.origin
     # By default, a share group's dead letter has only headers. Resending it as it is would write a tombstone.
     is_empty = selected.key is None and selected.value is None
     if not is_empty and (candidate is None or candidate.match.verdict != "original"):
-        headers = letter.kept_headers(selected.headers)
         source = letter.origin
         if source is not None and candidate is not None:
             # A recreated topic may have another number of partitions, so the key decides.
             is_by_key = candidate.match.verdict == "other" and selected.key is not None
             source = Origin(source.topic, None if is_by_key else source.partition)
-        records["selected"] = selected._replace(headers=headers), source
+        records["selected"] = copy, source
     return records
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.analysis.dead_letters import Origin, dead_letter_of
+from kafkalab.analysis.dead_letters import Origin, dead_letter_of, failure_headers_of, implied_topic, kept_headers
 from kafkalab.analysis.failure_headers import OFFSET_MARKS
 
 POSITIONS = [
@@ -116,7 +116,7 @@ def test_a_copy_keeps_the_headers_that_may_be_the_applications_own(error, order)
     headers = list(order([*own, (error, b"boom"), ("source-topic", b"orders"), ("source-offset", b"2")]))
     letter = dead_letter_of("orders.dlq", headers)
     assert letter.error == "boom"
-    assert letter.kept_headers(headers) == tuple(order(own))
+    assert kept_headers("orders.dlq", headers) == tuple(order(own))
 
 
 @pytest.mark.parametrize(
@@ -168,3 +168,23 @@ def test_only_milliseconds_count_as_the_original_timestamp(text, expected):
 )
 def test_similar_headers_do_not_make_a_dead_letter(topic, headers):
     assert letter_of(topic, headers) is None
+
+
+@pytest.mark.parametrize("name", ["orders-dlq", "orders.DLT", "dlq.orders", "orders_dead_letters", "dead-letter-topic-orders"])
+def test_the_name_of_a_dead_letter_topic_implies_its_topic(name):
+    assert implied_topic(name, {name, "order", "orders", "orders-eu"}) == "orders"
+
+
+def test_a_name_can_be_marked_in_the_middle():
+    assert implied_topic("shop.dlq.orders", {"shop", "orders", "shop.orders"}) == "shop.orders"
+
+
+@pytest.mark.parametrize("name", ["orders", "orders-eu", "payments-dlq", "dlq", "ordersdlq"])
+def test_other_names_imply_no_topic(name):
+    assert implied_topic(name, {name, "orders"}) == ""
+
+
+@pytest.mark.parametrize(("topic", "removed"), [("orders-dlq", {"retry"}), ("orders", set())])
+def test_a_lone_retry_counter_is_removed_only_in_a_dead_letter_topic(topic, removed):
+    headers = [(name, b"3") for name in ("retry", "max-retries", "retry-policy", "tenant")]
+    assert failure_headers_of(topic, headers) == removed

@@ -57,7 +57,7 @@ class DeadLetterDialog(RecordsDialog):
         self._chosen_topic = ""
         """Empty for each record's original topic."""
         self._original_topics: set[str] = set()
-        """The topics that the selected records name. It includes "" if one of them names none."""
+        """The selected records' original topics. It includes "" if one of them is unknown."""
         self._is_submitted = False
         self.topic = Chooser(tr("Send to"))
         self.topic.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
@@ -136,7 +136,7 @@ class DeadLetterDialog(RecordsDialog):
             if not job.cancelled.is_set():
                 selected = [resend.selected for resend in resending.resends]
                 self._read = lambda job: selected
-                self._original_topics = {resend.origin.topic if resend.origin else "" for resend in resends}
+                self._original_topics = {resend.original_topic for resend in resends}
                 self._rows = rows
                 self.resending = resending
 

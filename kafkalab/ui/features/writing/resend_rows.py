@@ -100,6 +100,8 @@ class Row(NamedTuple):
         if resend.version is not None and resend.version.overwrite is not None and resend.outcome in ("held", "unsent"):
             text = tr("▲ Left out. {reason}") if resend.outcome == "held" else "▲ {reason}"
             return text.format(reason=tr_message(resend.version.overwrite.text)), Tone.WARN
+        if resend.outcome == "unsent" and resend.version is not None and resend.version.mismatch is not None:
+            return "▲ " + tr("different format"), Tone.WARN
         if resend.outcome == "unsent" and resend.copy_offset is not None:
             return "▲ " + tr("copy at offset {offset}").format(offset=format_count(resend.copy_offset)), Tone.WARN
         text, tone = _OUTCOMES[resend.outcome]
@@ -109,7 +111,11 @@ class Row(NamedTuple):
 def explanation(resending: Resending) -> str:
     """Say what is sent, and where."""
     sent = [resend for resend in resending.resends if resend.outcome == "unsent"]
-    sentences = [tr("A record keeps its partition if it returns to its topic, and is otherwise partitioned by key. Nothing is deleted.")]
+    guessed = (resend for resend in resending.resends if resend.version and resend.version.target.topic == resend.guessed_topic)
+    sentences = sorted({guess_text(resend.guessed_topic, resend.selected.topic) for resend in guessed})
+    sentences.append(
+        tr("A record keeps its partition if it returns to its topic, and is otherwise partitioned by key. Nothing is deleted.")
+    )
     if copies := sum(resend.letter is not None and not resend.is_original and not resend.needs_choice for resend in sent):
         sentences.append(
             trn(
@@ -131,6 +137,11 @@ def explanation(resending: Resending) -> str:
     return " ".join(sentences)
 
 
+def guess_text(topic: str, dead_letter_topic: str) -> str:
+    text = tr("No header names the original topic, so {topic} is a guess from the name {name}.")
+    return text.format(topic=topic, name=dead_letter_topic)
+
+
 def removal_text(names: Collection[str]) -> str:
     """Name the headers that a copy of a dead letter does not have."""
     shown = [visible(short_name(name, 80)) for name in sorted(names)[:NAMED_HEADERS_MAX]]
@@ -142,6 +153,12 @@ def removal_text(names: Collection[str]) -> str:
 def warnings(resending: Resending) -> list[str]:
     """Say what the user should know before sending."""
     sentences = []
+    versions = (resend.version for resend in resending.resends if resend.outcome in ("held", "unsent"))
+    if mismatch := next((version.mismatch for version in versions if version and version.mismatch), None):
+        sentences.append(tr_message(mismatch.text))
+        sentences.append(
+            tr("Use “Edit and resend…” with the topic's format or schema instead, or reset the group's offset to replay the original.")
+        )
     without_topic = sum(resend.refusal == NO_TOPIC for resend in resending.resends)
     if without_topic:
         sentences.append(

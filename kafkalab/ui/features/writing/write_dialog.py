@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from PySide6.QtWidgets import QCheckBox
 
-from kafkalab.analysis.dead_letters import Origin, dead_letter_of
+from kafkalab.analysis.dead_letters import Origin, dead_letter_of, failure_headers_of, implied_topic, kept_headers
 from kafkalab.analysis.findings.partitioners import HASHES
 from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.client.client import KafkaClient
@@ -20,10 +20,11 @@ from kafkalab.records.writing.drafts import Draft
 from kafkalab.records.writing.lookups import Candidate, find_candidate
 from kafkalab.records.writing.overwrites import compaction_of, find_latest
 from kafkalab.records.writing.sending import CLIENT_ID, RETRY_S, Sending
+from kafkalab.records.writing.value_kinds import KindCheck
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.record_form import RecordForm
-from kafkalab.ui.features.writing.resend_rows import removal_text
+from kafkalab.ui.features.writing.resend_rows import guess_text, removal_text
 from kafkalab.ui.features.writing.sending_dialog import SendingDialog
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.context import WindowContext
@@ -102,8 +103,8 @@ class WriteDialog(SendingDialog):
         return tr("Nothing was written.")
 
 
-class _WouldOverwrite(ValueError):
-    """Raised to ask before a record replaces another value of its key in a compacted topic."""
+class _NeedsConfirmation(ValueError):
+    """Raised to ask before a value in another format is sent, or one that replaces another value of its key in a compacted topic."""
 
 
 def _source_of(client: KafkaClient, record: ListedRecord) -> Origin | None:
@@ -124,12 +125,12 @@ class ResendDialog(WriteDialog):
 
     def __init__(self, context: WindowContext, original: ListedRecord, key_format: FormatChoice, value_format: FormatChoice) -> None:
         letter = dead_letter_of(original.topic, original.headers)
-        self._target = Origin(original.topic, original.partition)
-        headers = original.headers
+        origin = None if letter is None else letter.origin
+        guessed = implied_topic(original.topic, context.cluster.topics) if origin is None else ""
+        self._target = Origin(guessed) if guessed else origin or Origin(original.topic, original.partition)
+        headers = kept_headers(original.topic, original.headers)
         text = tr("This is a copy of the record at offset {offset} in partition {partition} of {topic}. The original stays in the log.")
         if letter is not None:
-            self._target = letter.origin or self._target
-            headers = letter.kept_headers(headers)
             text = tr("This is a copy of the dead letter at offset {offset} in partition {partition} of {topic}, without error headers.")
         super().__init__(context, self._target.topic, self._target.partition)
         self._original = original
@@ -137,11 +138,13 @@ class ResendDialog(WriteDialog):
         self._warned_input: object = None
         self._is_partition_chosen = False
         self.setWindowTitle(tr("Edit and resend"))
-        removed = " " + removal_text(letter.error_headers) if letter is not None and letter.error_headers else ""
+        notes = " " + guess_text(guessed, original.topic) if guessed else ""
+        if removed := failure_headers_of(original.topic, original.headers):
+            notes += " " + removal_text(removed)
         if letter is not None and original.key is None and original.value is None:
-            self.say(tr("This dead letter has no key or value.") + removed, "warn")
+            self.say(tr("This dead letter has no key or value.") + notes, "warn")
         else:
-            self.say(text.format(topic=original.topic, partition=original.partition, offset=format_offset(original.offset)) + removed)
+            self.say(text.format(topic=original.topic, partition=original.partition, offset=format_offset(original.offset)) + notes)
         record = self.record
         self.keep_timestamp = QCheckBox(tr("Keep the original"))
         self.keep_timestamp.setToolTip(visible_lines(format_time(original.timestamp_ms)))
@@ -179,26 +182,32 @@ class ResendDialog(WriteDialog):
         hash_name = self.record.hash_name()
         edited = self._original
 
+        def doubts(client: KafkaClient, job: Job) -> Iterator[str]:
+            new = next(draft.records())
+            if survey.topic != edited.topic and (mismatch := KindCheck(client).mismatch(survey.topic, new.value, new.headers)):
+                yield mismatch.text
+                yield translatable("Choose the topic's format or schema next to the value.")
+            if new.key is None or compaction_of(client, [survey.topic])[survey.topic] is False:
+                return
+            if (partition := new.partition) is None:
+                place = HASHES[hash_name] if hash_name else survey.placement(job.cancelled).partition_of
+                partition = place(new.key, len(client.retry(lambda: client.topic(survey.topic)).partitions))
+            source = _source_of(client, edited) if new.key == edited.key else None
+            latest = find_latest(client, TopicPartition(survey.topic, partition), {new.key})
+            if (overwrite := latest.overwritten_by(new.key, new.value, source)) is not None:
+                yield overwrite.text
+                yield translatable("In a compacted topic, this record becomes the key's latest value.")
+
         def check(job: Job) -> None:
             check_schema(job)
-            new = next(draft.records())
             with KafkaClient(survey.bootstrap, CLIENT_ID, timeout_s=RETRY_S, cancel=job.cancelled, security=survey.security) as client:
-                if new.key is None or compaction_of(client, [survey.topic])[survey.topic] is False:
-                    return
-                if (partition := new.partition) is None:
-                    place = HASHES[hash_name] if hash_name else survey.placement(job.cancelled).partition_of
-                    partition = place(new.key, len(client.retry(lambda: client.topic(survey.topic)).partitions))
-                source = _source_of(client, edited) if new.key == edited.key else None
-                latest = find_latest(client, TopicPartition(survey.topic, partition), {new.key})
-            if (overwrite := latest.overwritten_by(new.key, new.value, source)) is not None:
-                raise _WouldOverwrite(
-                    joined((overwrite.text, translatable("In a compacted topic, this record becomes the key's latest value.")), " ")
-                )
+                if sentences := tuple(doubts(client, job)):
+                    raise _NeedsConfirmation(joined(sentences, " "))
 
         return check
 
     def ended(self, error: Exception | None) -> None:
-        if isinstance(error, _WouldOverwrite):
+        if isinstance(error, _NeedsConfirmation):
             self.drop_sending()
             self._warned_input = self._input()
             self._name_submit_button()
@@ -211,7 +220,7 @@ class ResendDialog(WriteDialog):
         super().ended(error)
 
     def _input(self) -> object:
-        """The input that decides what the record would overwrite."""
+        """The input that a confirmation applies to."""
         return self.topic.currentText(), self.record.partition.currentIndex(), self.record.key.content(), self.record.value.content()
 
     def _name_submit_button(self) -> None:

@@ -357,3 +357,33 @@ def test_only_records_of_searched_topics_can_be_traced(live, topic, is_offered):
 def test_a_long_header_name_shows_its_beginning(qtbot):
     qtbot.addWidget(row := HeaderRow(("kafka_dlt-exception-cause-fqcn", b"")))
     assert row.name.cursorPosition() == 0
+
+
+def add_json_letter_of_a_binary_record(live, topic):
+    live.lab.create_topic(topic, 1)
+    live.lab.create_topic(f"{topic}-dlq", 1)
+    produce(live.lab, topic, [{"value": b"\x02a\xf6\x28\xe6"}])
+    produce(live.lab, f"{topic}-dlq", [{"value": b'{"id": "a"}', "headers": [("retry", b"3"), ("tenant", b"acme")]}])
+    live.wait(lambda: topic in live.context.cluster.topics)
+    return listed(live, f"{topic}-dlq", 1)
+
+
+def test_a_dead_letter_without_an_origin_gets_a_guessed_topic_and_a_warning_about_its_format(live, snapshot):
+    dialog = resend_all(live, add_json_letter_of_a_binary_record(live, "guessed"))
+    assert dialog.topic.currentText() == "guessed"
+    assert [dialog.explanation.text(), dialog.status.text()] == snapshot
+    assert submit(live, dialog) == ["sent"]
+    assert records_in(live.lab, "guessed")[1].headers == (("tenant", b"acme"),)
+
+
+def test_edit_and_resend_asks_before_it_sends_a_value_in_another_format(live, snapshot):
+    dialog = edit(live, add_json_letter_of_a_binary_record(live, "recoded"))
+    assert dialog.topic.currentText() == "recoded"
+    assert dialog.status.text() == snapshot
+    dialog.submit_button.click()
+    live.wait(lambda: not dialog.is_running)
+    assert [dialog.status.text(), dialog.submit_button.text()] == snapshot
+    assert len(records_in(live.lab, "recoded")) == 1
+    dialog.submit_button.click()
+    live.wait(dialog.isHidden)
+    assert records_in(live.lab, "recoded")[1].headers == (("tenant", b"acme"),)
