@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 from uuid import UUID
 
@@ -23,6 +24,19 @@ class SchemaHeader(NamedTuple):
     schema_id: SchemaId
     message_indexes: bytes
     """The encoded position of a Protobuf message in its schema. Empty for other formats."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SchemaSource:
+    """A registered schema, with all that is needed to parse it. Recordings store the field names."""
+
+    schema_id: str
+    subject: str
+    """The subject that the id was looked up for."""
+    schema_type: str
+    text: str
+    references: dict[str, str] = field(default_factory=dict)
+    """The text of each direct and indirect reference, keyed by name."""
 
 
 def schema_header(headers: Iterable[tuple[str, bytes | None]], part: str) -> SchemaHeader | None:

@@ -13,6 +13,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.command import Call
 from kafkalab.lab.commands.cluster import ForwardedCommands
 from kafkalab.lab.errors import HostError
+from kafkalab.records.formats.recorded import recorded_registry
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.recording_feed import RecordingFeed
 from kafkalab.ui.features.history.panel import ScenarioPanel
@@ -25,6 +26,7 @@ from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import ATTACHED_SOURCE, Attachment
 from kafkalab.ui.shell.parts.stage import CLUSTER
+from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.theme.formats import format_clock
 from kafkalab.ui.theme.plain_text import window_title
 
@@ -80,6 +82,8 @@ class RecordingWindow(QObject):
             )
         self._gateway = CommandGateway(_RecordedHost(recording), parent=self, node_name=model.node_name)
         self.window = MainWindow(model, self._gateway, settings, has_cluster=False)
+        if about.schemas:
+            formats_of(self.window.context).set_own_registry(recorded_registry(about.schemas))
         scenario = recorded_scenario(recording) if about.source == SCENARIO_SOURCE else None
         self.scenario_panel = None if scenario is None else ScenarioPanel(self.window.context, scenario)
         if self.scenario_panel is not None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
+from kafkalab.analysis.schema_ids import SchemaSource
 from kafkalab.version import __version__
 
 SCENARIO_SOURCE: Final = "scenario"
@@ -54,3 +55,5 @@ class About:
     """False if the keys, values and headers of records were left out."""
     failure_ms: float | None = None
     view: SavedView | None = None
+    schemas: tuple[SchemaSource, ...] = ()
+    """The registry's schemas that the captured records refer to."""

@@ -118,10 +118,12 @@ def save_recording(path: Path, recording: Recording, requests: RingUpdate | None
     """Write a recording file atomically.
 
     :param requests: the cluster's captured requests. If None, the requests that were loaded with the recording are used.
-    :param contents: if False, omit record keys, values and headers, and the data in user znodes.
+    :param contents: if False, omit record keys, values and headers, their schemas, and the data in user znodes.
     :raises RecordingError: if the file cannot be written, or the path is an existing file that is not a recording.
     """
     about = replace(recording.about, has_contents=contents and recording.about.has_contents)
+    if not contents:
+        about = replace(about, schemas=())
     if about.view is not None and not contents:
         about = replace(about, view=replace(about.view, traced_value=""))
     requests = requests or recording.requests

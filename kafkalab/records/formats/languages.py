@@ -7,12 +7,14 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final, Protocol, cast
 
+from kafkalab.analysis.schema_ids import SchemaSource
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import FormatError, FormatKind
 from kafkalab.records.formats.plain import parse_json
-from kafkalab.records.formats.schema import Schema, file_text, without_comments
+from kafkalab.records.formats.schema import Schema, brief, file_text, without_comments
 
 _AVRO_TYPES: Final = ("record", "enum", "fixed", "map", "int", "long", "float", "double", "bytes")
+_KINDS: Final = {"AVRO": FormatKind.AVRO, "PROTOBUF": FormatKind.PROTOBUF, "JSON": FormatKind.JSON_SCHEMA}
 _JSON_SCHEMA_KEYWORDS: Final = {"$schema", "$ref", "type", "properties", "required", "enum", "oneOf", "anyOf", "allOf"}
 
 
@@ -25,6 +27,14 @@ class SchemaLanguage(Protocol):
 def language_of(kind: FormatKind) -> SchemaLanguage:
     module = {FormatKind.AVRO: "avro", FormatKind.PROTOBUF: "protobuf", FormatKind.JSON_SCHEMA: "json_schema"}[kind]
     return cast(SchemaLanguage, importlib.import_module(f"{__package__}.{module}"))
+
+
+def parse_source(source: SchemaSource) -> Schema:
+    """Parse a registered schema. Its references are never read from files or the network."""
+    if source.schema_type not in _KINDS:
+        text = translatable("The schema with id {id} has the unsupported type {type}.")
+        raise FormatError(text.format(id=source.schema_id, type=brief(source.schema_type, 40)))
+    return language_of(_KINDS[source.schema_type]).from_registry(source.text, source.references)
 
 
 def kind_of_file(path: Path) -> FormatKind:

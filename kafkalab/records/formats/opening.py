@@ -16,6 +16,7 @@ from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, fra
 from kafkalab.records.formats.languages import language_of
 from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT
 from kafkalab.records.formats.recognising import CONTAINER, SCHEMALESS_FORMATS, needs_schema_file, recognise
+from kafkalab.records.formats.recorded import schemas_in
 from kafkalab.records.formats.schema import Schema, frame
 
 if TYPE_CHECKING:
@@ -140,19 +141,19 @@ class RegistryFormat(SchemaFormat):
 
     def writing_schema(self) -> tuple[Schema, int | None]:
         if self.choice.header_schema_id is not None:
-            return self._registry().schema(self.choice.header_schema_id, self.choice.subject), None
+            return self._schema(self.choice.header_schema_id), None
         if (found := frame_of(self.choice.prefix)) is not None:
-            return self._registry().schema(int(found.schema), self.choice.subject), None
+            return self._schema(int(found.schema)), None
         if self._schema_id is None:
             if not self.choice.subject:
                 raise FormatError(translatable("To write records, choose a subject under Schema registry."))
             self._schema_id = self._registry().latest_id(self.choice.subject)
-        return self._registry().schema(self._schema_id, self.choice.subject), self._schema_id
+        return self._schema(self._schema_id), self._schema_id
 
     def decode(self, content: bytes) -> Decoded:
         found = frame_of(content)
         if found is not None and found.framing is Framing.CONFLUENT:
-            return self._decode_framed(self._registry().schema(int(found.schema), self.choice.subject), content, found)
+            return self._decode_framed(self._schema(int(found.schema)), content, found)
         # Apicurio's native 8-byte schema ids differ from the ids in its Confluent-compatible API. Looking up a native id through that API
         # could return the wrong schema.
         if found is not None and found.is_likely:
@@ -160,7 +161,12 @@ class RegistryFormat(SchemaFormat):
         raise FormatError(translatable("The data is not in the schema registry wire format (a zero byte followed by a schema ID)."))
 
     def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
-        return self._decode_bare(self._registry().schema(header.schema_id, self.choice.subject), content, header)
+        return self._decode_bare(self._schema(header.schema_id), content, header)
+
+    def _schema(self, schema_id: SchemaId) -> Schema:
+        if self.choice.registry is not None and self.choice.registry.recorded:
+            return schemas_in(self.choice.registry.recorded).schema(schema_id, self.choice.subject)
+        return self._registry().schema(schema_id, self.choice.subject)
 
     def _registry(self) -> SchemaRegistry:
         if self.choice.registry is None:

@@ -17,12 +17,12 @@ from typing import Any, Final
 from urllib.error import HTTPError
 from urllib.parse import quote, unquote, urlsplit
 
-from kafkalab.analysis.schema_ids import SchemaId
+from kafkalab.analysis.schema_ids import SchemaId, SchemaSource
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.tls.http_responses import BUSY_STATUSES, TruncatedResponse, body_chunks, retry_while_busy
 from kafkalab.engine.tls.system_trust import explain_untrusted, system_context
-from kafkalab.records.formats.base import FormatError, FormatKind, RegistryAddress
-from kafkalab.records.formats.languages import language_of
+from kafkalab.records.formats.base import FormatError, RegistryAddress
+from kafkalab.records.formats.languages import parse_source
 from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Schema, brief
 
 TIMEOUT_S: Final = 5.0
@@ -41,7 +41,6 @@ _ERROR_BYTES_MAX: Final = 65_536
 _CONTENT_TYPE: Final = "application/vnd.schemaregistry.v1+json"
 _CONTEXT: Final = re.compile(r":\.[^:]*:")
 """The context prefix of a subject, as in ``:.staging:orders-value``. Each context has its own id space."""
-_KINDS: Final = {"AVRO": FormatKind.AVRO, "PROTOBUF": FormatKind.PROTOBUF, "JSON": FormatKind.JSON_SCHEMA}
 
 
 class RegistryUnavailable(FormatError):
@@ -114,6 +113,21 @@ class SchemaRegistry:
                     self._schemas[key] = self._load_unless_failed(key)
         return self._schemas[key]
 
+    def source(self, schema_id: SchemaId, subject: str) -> SchemaSource:
+        """Fetch the text of a schema and of its references. Unlike :meth:`schema`, this caches nothing."""
+        entry = self._by_id(schema_id, subject)
+        try:
+            references = self._references(entry, self._context_of(entry, schema_id, subject))
+        except (KeyError, TypeError):
+            raise self._no_registry() from None
+        return SchemaSource(
+            schema_id=str(schema_id),
+            subject=subject,
+            schema_type=str(entry.get("schemaType") or "AVRO"),
+            text=entry["schema"],
+            references={str(name): text for name, text in references.items()},
+        )
+
     def version_with_references(self, subject: str, version: int) -> tuple[dict[str, Any], dict[str, str]]:
         """Fetch a schema version, even if it has been soft-deleted. Also return the text of each referenced schema, keyed by name."""
         entry = self._version(subject, str(version))
@@ -142,7 +156,7 @@ class SchemaRegistry:
         if failure := self._failures.get(key) or self._failures.get(None):
             raise FormatError(failure)
         try:
-            return self._load(*key)
+            return parse_source(self.source(*key))
         except FormatError as error:
             self._retry_at_s = time.monotonic() + RETRY_AFTER_S
             self._failures[None if isinstance(error, RegistryUnavailable) else key] = str(error)
@@ -152,18 +166,6 @@ class SchemaRegistry:
                     "another format for these records."
                 )
             raise
-
-    def _load(self, schema_id: SchemaId, subject: str) -> Schema:
-        entry = self._by_id(schema_id, subject)
-        language = str(entry.get("schemaType") or "AVRO")
-        if language not in _KINDS:
-            text = translatable("The schema with id {id} has the unsupported type {type}.")
-            raise FormatError(text.format(id=schema_id, type=brief(language, 40)))
-        try:
-            references = self._references(entry, self._context_of(entry, schema_id, subject))
-        except (KeyError, TypeError):
-            raise self._no_registry() from None
-        return language_of(_KINDS[language]).from_registry(entry["schema"], references)
 
     def _by_id(self, schema_id: SchemaId, subject: str) -> dict[str, Any]:
         def ask(scope: str) -> dict[str, Any]:

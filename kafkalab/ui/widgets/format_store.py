@@ -31,7 +31,7 @@ class FormatStore(QObject):
         self._prefix = f"formats/{cluster}"
         self._password = ""
         self.own_registry: RegistryAddress | None = None
-        """The cluster's built-in schema registry, or None if the registry is disabled."""
+        """The cluster's built-in schema registry, or a recording's schemas. None if there is neither."""
         self._prefers_entered = False
 
     @property

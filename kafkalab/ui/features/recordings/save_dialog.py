@@ -9,12 +9,17 @@ from PySide6.QtWidgets import QCheckBox
 
 from kafkalab.analysis.recording.about import RecordedNode
 from kafkalab.analysis.recording.file import SUFFIX, save_recording
+from kafkalab.analysis.requests.history import RequestHistory
+from kafkalab.records.formats import FormatError
+from kafkalab.records.formats.registry import SchemaRegistry
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.request_feed import all_requests
+from kafkalab.ui.features.recordings.needed_schemas import needed_schemas
 from kafkalab.ui.features.recordings.saved_view import current_view
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.core.attachment import ATTACHED_SOURCE
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.theme.formats import format_clock_second, format_date, format_span
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.form import FormDialog
@@ -36,7 +41,7 @@ class SaveDialog(FormDialog):
             end=format_clock_second(history.end_ms),
         )
         self.form.addRow(label(text, wrap=True))
-        self.contents = QCheckBox(tr("Include the keys, values and headers of captured records"))
+        self.contents = QCheckBox(tr("Include the keys, values, headers and schemas of captured records"))
         self.contents.setChecked(history.recording.about.has_contents)
         self.contents.setEnabled(history.recording.about.has_contents)
         self.form.addRow(self.contents)
@@ -71,13 +76,33 @@ def save(context: WindowContext, path: Path, *, contents: bool) -> None:
             ),
         )
 
-    def work(_: Job) -> None:
-        save_recording(path, recording, all_requests(gateway) if attachment is None else None, contents=contents)
+    registry = formats_of(context).registry if context.has_cluster and contents else None
+
+    def work(_: Job) -> str:
+        """Return why the schemas are missing, if they are."""
+        requests = all_requests(gateway) if attachment is None else None
+        failure = ""
+        if registry is not None and requests is not None:
+            captured = RequestHistory()
+            captured.update(requests)
+            try:
+                recording.about = replace(recording.about, schemas=needed_schemas(captured.all_rows(), SchemaRegistry(registry)))
+            except FormatError as error:
+                failure = str(error)
+        save_recording(path, recording, requests, contents=contents)
+        return failure
+
+    def report(failure: str) -> None:
+        if failure:
+            text = tr("Saved to {path} without schemas, so some records stay undecoded. {reason}")
+            context.tell(text.format(path=path, reason=tr_message(failure)), error=True)
+        else:
+            context.tell(tr("Saved to {path}").format(path=path))
 
     context.jobs.start(
         work,
         text=tr("Saving {path}").format(path=path),
         only_reads=True,
-        on_result=lambda _: context.tell(tr("Saved to {path}").format(path=path)),
+        on_result=report,
         on_error=lambda error: context.tell(tr_message(str(error)), error=True),
     )

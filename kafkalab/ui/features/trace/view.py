@@ -289,8 +289,10 @@ class TraceView(StageView):
         trace = self.feed.trace
         is_fruitless = bool(trace.topic_count) and not trace.is_searching and not trace.records
         has_binary = any(field.binary_bytes and field.part == "value" for record in trace.records for field in record.fields)
-        if self._context.player.history.live.schema_registry is not None and (is_fruitless or has_binary):
-            return [tr("A recording has no schemas. To decode Avro or Protobuf, choose a schema file in the topic's Records tab.")]
+        history = self._context.player.history
+        has_schemas = history.recording is not None and bool(history.recording.about.schemas)
+        if history.live.schema_registry is not None and not has_schemas and (is_fruitless or has_binary):
+            return [tr("This recording has no schemas. To decode Avro or Protobuf, choose a schema file in the topic's Records tab.")]
         return []
 
     def _why_empty(self) -> str:

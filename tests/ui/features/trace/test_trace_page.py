@@ -13,6 +13,7 @@ from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, TracedRecord, TraceSubject
 from kafkalab.app.recordings import Recordings
+from kafkalab.records.formats import RegistryAddress
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.recordings.save_dialog import save
 from kafkalab.ui.features.writing.dead_letter_dialog import DeadLetterDialog
@@ -21,18 +22,20 @@ from kafkalab.ui.model.core.links import TRACE, Link
 from kafkalab.ui.shell.inspection.inspector import FactList
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from kafkalab.ui.shell.services.flow import flow_page, show_flow
+from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.shell.services.trace import show_trace
 from kafkalab.ui.widgets.figures.shapes import Text
 from tests.support.clients.consuming import take
 from tests.support.clients.dead_letters import spring_headers
 from tests.support.clients.sample_records import produce
+from tests.support.fakes.schema_registry import registry
 from tests.support.window.accessibility import obstacles
 from tests.support.window.clicks import click, click_in_menu, entries_of, open_menu
 from tests.support.window.live_window import live
 from tests.support.window.whole_program import use_program
 
-__all__ = ["live"]
+__all__ = ["live", "registry"]
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
 
 TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
@@ -276,6 +279,19 @@ def test_a_recording_opens_on_the_trace_that_was_saved(qapp, live, tmp_path):
         window.registry["trace.by"].trigger()
         choose_loaded(live, "customer_id: c-1")
         live.wait(lambda: topics(view) == ["orders", "orders", "orders.DLT"])
+
+
+def test_a_recording_decodes_records_with_the_schemas_that_were_saved(qapp, live, registry, tmp_path):
+    schema_id = registry.add("notes-value", {"type": "record", "name": "Note", "fields": [{"name": "code", "type": "int"}]})
+    # Avro writes 8191 as these two bytes, so only a decoded record matches.
+    produce(live.lab, "notes", [{"value": schema_id.to_bytes(5) + b"\xfe\x7f"}], {"client.id": "shop"})
+    formats_of(live.context).set_registry(RegistryAddress(registry.url))
+    show_trace(live.context, "8191")
+    original = complete(live, ["notes"])
+    with saved_and_opened(qapp, live, tmp_path / "run.kafkalab", contents=True) as window:
+        view = window.context.content(TRACE)
+        live.wait(lambda: view.picture.rows and not view.feed.trace.is_searching)
+        assert [record.fields for record in view.feed.trace.records] == [original.feed.trace.records[0].fields]
 
 
 def test_a_recording_without_contents_says_that_it_cannot_be_traced(qapp, live, tmp_path):
