@@ -18,6 +18,7 @@ from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.listings.findings import labeled_text
 from kafkalab.ui.model.listings.ledger_words import COUNTS, cause_words, trouble_words
 from kafkalab.ui.model.ranking.entry import Entry
+from kafkalab.ui.model.ranking.resent import ResentRecords
 from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.model.why import CountOf
 from kafkalab.ui.theme.formats import join_names
@@ -70,17 +71,17 @@ def ledger_entry(cluster: ClusterModel, count: CountOf) -> Entry | None:
     )
 
 
-def dead_letter_entries(cluster: ClusterModel) -> Iterator[Entry]:
+def dead_letter_entries(cluster: ClusterModel, resent: ResentRecords) -> Iterator[Entry]:
     """Yield an entry for each dead-letter topic that is not empty. Such a topic is known by its name or by its records' headers."""
     summaries = (application.summary for application in cluster.applications.values())
     recognized = {topic for summary in summaries if summary is not None for topic in summary.dead_letter_topics}
     for topic in cluster.topics.values():
         if topic.name in recognized or (not topic.internal and is_dead_letter_name(topic.name)):
             if count := sum(max(partition.high_watermark - partition.log_start_offset, 0) for partition in topic.partitions.values()):
-                yield _dead_letters(cluster, topic, count)
+                yield _dead_letters(cluster, topic, count, resent.count(topic, cluster.now_ms))
 
 
-def _dead_letters(cluster: ClusterModel, topic: Topic, count: int) -> Entry:
+def _dead_letters(cluster: ClusterModel, topic: Topic, count: int, resent: int) -> Entry:
     reports = [each for each in cluster.findings if each.kind == DEAD_LETTERED and each.subject.endswith(f" {topic.name}")]
     latest = max(reports, key=lambda finding: finding.last_ms, default=None)
     writers = [application for application in cluster.applications.values() if topic.name in application.writes]
@@ -91,6 +92,10 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, count: int) -> Entry:
     if is_transactional and records:
         count = min(count, records)
     headline = trn("{topic} holds {n} dead letter.", "{topic} holds {n} dead letters.", count, topic=topic.name)
+    is_handled = resent >= count
+    if resent:
+        headline += " " + trn("{n} was resent from this window.", "{n} were resent from this window.", min(resent, count))
+    show = NoticeAction(tr("Show them"), "record", topic.link, (topic.name,))
     if latest is not None:
         cause = tr("The latest: {finding}").format(finding=labeled_text(cluster, latest))
     elif writers:
@@ -100,16 +105,13 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, count: int) -> Entry:
     failed = {Link.application(cluster.listed_name(finding.application, finding.group)) for finding in reports}
     return Entry(
         key=(DEAD_LETTERED, topic.name),
-        rank=Rank.WARNING,
+        rank=Rank.ADVICE if is_handled else Rank.WARNING,
         title=topic.name,
         headline=headline,
         cause=cause,
         label=trn("{n} dead letter", "{n} dead letters", count),
         since_ms=min((finding.first_ms for finding in reports), default=0.0),
-        actions=(
-            NoticeAction(tr("Show them"), "record", topic.link, (topic.name,)),
-            NoticeAction(tr("Resend…"), "dead_letters.resend", topic.link),
-        ),
+        actions=(show,) if is_handled else (show, NoticeAction(tr("Resend…"), "dead_letters.resend", topic.link)),
         marked=frozenset({topic.link}),
         pages=frozenset(failed or (each.link for each in writers)),
         findings=tuple(reports),

@@ -18,6 +18,7 @@ from kafkalab.ui.model.ranking.of_cluster import OUTAGE, cluster_entries, outage
 from kafkalab.ui.model.ranking.of_group_statuses import resolved_statuses, status_entries
 from kafkalab.ui.model.ranking.of_groups import group_entries
 from kafkalab.ui.model.ranking.of_records import dead_letter_entries, ledger_entries, ledger_entry
+from kafkalab.ui.model.ranking.resent import ResentRecords
 from kafkalab.ui.model.ranking.resolved import resolved_entries
 from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.model.why import CountOf
@@ -34,6 +35,7 @@ class RankedList:
     def __init__(self, cluster: ClusterModel) -> None:
         self._cluster = cluster
         self.is_hidden = False
+        self.resent = ResentRecords()
         self._reported: dict[str, Sequence[Entry]] = {}
         self._dismissed: dict[Hashable, _Dismissal] = {}
         self._cleared_ms = -math.inf
@@ -131,7 +133,7 @@ class RankedList:
         yield from sorted(application_entries(cluster), key=lambda entry: entry.since_ms)
         yield from status_entries(cluster)
         yield from group_entries(cluster)
-        yield from dead_letter_entries(cluster)
+        yield from dead_letter_entries(cluster, self.resent)
         yield from (entry for entry in records if entry.rank is not Rank.ERROR)
 
     def _is_dismissed(self, entry: Entry) -> bool:
