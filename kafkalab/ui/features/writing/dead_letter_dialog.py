@@ -27,6 +27,7 @@ from kafkalab.ui.itemmodels.tables import Column, TableModel
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.attachment import why_read_only
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.services.dead_letters import note_resent
 from kafkalab.ui.shell.services.records import show_written
 from kafkalab.ui.shell.services.trace import trace_source
 from kafkalab.ui.theme.formats import format_count
@@ -46,7 +47,7 @@ class DeadLetterDialog(RecordsDialog):
     """
 
     help_page = "records.md#resending"
-    resent_all = Signal(object)  # list[ListedRecord]
+    resent_all = Signal()
 
     def __init__(self, context: WindowContext, read: Callable[[Job], Iterable[ListedRecord]]) -> None:
         super().__init__(context, tr("Resend records"), tr("Resend"))
@@ -235,6 +236,7 @@ class DeadLetterDialog(RecordsDialog):
         self.submit_button.setEnabled(resending.count("unsent", "in doubt") > 0)
         self.topic.setEnabled(not resending.has_started)
         self.overwrite.setEnabled(not resending.has_started)
+        note_resent(self.context, [resend.selected for resend in resending.resends if resend.outcome == "sent"])
         for topic in {target.topic for target in resending.targets}:
             show_written(self.context, topic)
         if error is None:
@@ -243,7 +245,7 @@ class DeadLetterDialog(RecordsDialog):
                 text += " " + trn("{n} record was left out.", "{n} records were left out.", left_out)
             self.conclude(text, "warn" if left_out else "ok")
             if not left_out:
-                self.resent_all.emit([resend.selected for resend in resending.resends])
+                self.resent_all.emit()
             return
         total = sent + doubtful + resending.count("unsent")
         sentences = [tr("{done} of {total} records written.").format(done=format_count(sent), total=format_count(total))]

@@ -29,8 +29,6 @@ class Dialogs:
     def __init__(self, context: WindowContext) -> None:
         self._context = context
         self._kept: dict[Hashable, RecordsDialog] = {}
-        self._resent: dict[str, dict[int, int]] = {}
-        """The last offset of each partition that :meth:`resend_topic` has resent, keyed by topic id."""
 
     def write(self) -> None:
         focus = self._focus()
@@ -58,23 +56,20 @@ class Dialogs:
             self._show(object(), lambda: DeadLetterDialog(self._context, lambda job: selection.read(job.cancelled, lambda *_: None)))
 
     def resend_topic(self, topic: str) -> None:
-        """Offer to resend a topic's dead letters, except those that were resent this way. Then the topic is no longer marked."""
+        """Offer to resend a topic's dead letters, except those that were resent from this window. Then its entry is dismissed."""
         context = self._context
         access = context.gateway.access()
         source = topic_source(access.bootstrap_servers, topic, None, access.security)
         entry = next((entry for entry in context.findings.entries if entry.key == (DEAD_LETTERED, topic)), None)
         known = context.cluster.topics.get(topic)
-        # Without an id, a topic cannot be told from an earlier one of the same name, so all of its records are offered.
-        resent = self._resent.setdefault(known.topic_id, {}) if known is not None and known.topic_id else {}
+        resent = set() if known is None else context.findings.resent.positions(known)
 
         def read(job: Job) -> Iterator[ListedRecord]:
             for record in source.read(job.cancelled, lambda *_: None):
-                if record.offset > resent.get(record.partition, -1):
+                if (record.partition, record.offset) not in resent:
                     yield record
 
-        def finish(records: Sequence[ListedRecord]) -> None:
-            for record in records:
-                resent[record.partition] = max(record.offset, resent.get(record.partition, -1))
+        def finish() -> None:
             if entry is not None:
                 context.findings.dismiss(entry)
 

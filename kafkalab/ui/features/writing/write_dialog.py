@@ -29,7 +29,7 @@ from kafkalab.ui.features.writing.sending_dialog import SendingDialog
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.conventions import survey_of
-from kafkalab.ui.shell.services.dead_letters import candidate_lookup
+from kafkalab.ui.shell.services.dead_letters import candidate_lookup, note_resent
 from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.plain_text import visible_lines
@@ -133,6 +133,7 @@ class ResendDialog(WriteDialog):
         if letter is not None:
             text = tr("This is a copy of the dead letter at offset {offset} in partition {partition} of {topic}, without error headers.")
         super().__init__(context, self._target.topic, self._target.partition)
+        self._selected = original
         self._original = original
         self._candidate: Candidate | None = None
         self._warned_input: object = None
@@ -215,6 +216,7 @@ class ResendDialog(WriteDialog):
             self.say(f"▲ {reason_of(error)} {tr('Nothing was written.')}", "warn")
             return
         if error is None:
+            note_resent(self.context, [self._selected])
             self.is_worth_keeping = False
             self.hide()
         super().ended(error)

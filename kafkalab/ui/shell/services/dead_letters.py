@@ -1,8 +1,8 @@
-"""The part of a record's details that explains a dead letter. Any feature that shows records can use it."""
+"""What any feature that shows records can do with a dead letter: explain it, find its original, and note that it was resent."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -36,6 +36,15 @@ def candidate_lookup(context: WindowContext, record: ListedRecord) -> Callable[[
             return find_candidate(client, record)
 
     return find
+
+
+def note_resent(context: WindowContext, records: Sequence[ListedRecord]) -> None:
+    """Let the findings account for records that were resent."""
+    cluster = context.player.history.live
+    for name in {record.topic for record in records} & cluster.topics.keys():
+        positions = ((record.partition, record.offset) for record in records if record.topic == name)
+        context.findings.resent.add(cluster.topics[name], positions, cluster.now_ms)
+    context.findings.invalidate()
 
 
 class DeadLetterFacts(FactList):

@@ -137,6 +137,13 @@ def test_resending_from_the_finding_clears_it_and_later_offers_only_new_dead_let
     assert sorted(record.value for record in records_in(live.lab, "marked")) == [b"first", b"second"]
 
 
+def test_resending_all_selected_dead_letters_ends_the_warning(live):
+    view = add_own_dead_letters(live, "handled", [(b"k", b"v")], [b"v"])
+    live.wait(lambda: Link.topic("handled.dlq") in live.context.findings.marks)
+    assert submit(live, resend_all(live, view)) == ["sent"]
+    assert Link.topic("handled.dlq") not in live.context.findings.marks
+
+
 def test_resending_one_topic_without_an_id_hides_nothing_in_another(live):
     live.lab.create_topic("unnumbered")
     for name in ("unnumbered-a.dlq", "unnumbered-b.dlq"):
