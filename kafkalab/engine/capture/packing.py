@@ -52,7 +52,7 @@ class CapturedConnection(NamedTuple):
     application: str = ""  # empty in older recordings; Row.application is never empty
     instance: str = ""
     framework: str = ""  # set only if the process itself shows it; Libraries also uses other evidence
-    known_by: KnownBy | None = None  # None in older recordings
+    known_by: KnownBy | None = None  # this and later fields are not stored in recordings
     traits: tuple[Trait, ...] = ()
 
 
