@@ -34,6 +34,7 @@ from kafkalab.analysis.recording.requests import (
     request_blocks,
     rows_in,
     still_waiting,
+    storable_chunk,
 )
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.whole_file import whole_file
@@ -198,8 +199,8 @@ def storable(block: Block, layouts: Layouts | None, *, contents: bool) -> Block:
 
 def write_requests(file: IO[bytes], requests: StoredRequests, *, contents: bool) -> int:
     """Append requests to a file and return their uncompressed size."""
-    if not contents:
-        requests = requests._replace(chunks=[*map(chunk_without_contents, requests.chunks)])
+    chunks = requests.chunks if contents else map(chunk_without_contents, requests.chunks)
+    requests = requests._replace(chunks=[*map(storable_chunk, chunks)])
     size_bytes = 0
     for block in request_blocks(requests):
         write_block(file, block)

@@ -15,7 +15,7 @@ from kafkalab.analysis.recording.frames import MALFORMED, TIME_MAX_MS
 from kafkalab.analysis.recording.recording import BLOCK_BYTES
 from kafkalab.analysis.requests.row import zookeeper_names
 from kafkalab.engine.capture.frames import Gap
-from kafkalab.engine.capture.packing import CLOSED, OPENED, Rare, unpack
+from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, Rare, unpack
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.ring import ConnectionMatch, Cursor, RingUpdate, RowChunk, size_of
 from kafkalab.engine.telemetry.rules import AppliedRule
@@ -29,6 +29,8 @@ FRAME_BYTES_MAX: Final = 256 << 20
 """The maximum size of a recorded request or response. This includes any bytes that were not captured, because the message is padded to its
 original size when it is read.
 """
+_CONNECTION_FIELDS: Final = CapturedConnection._fields.index("known_by")
+"""Version 1.1 skips the requests of a connection that has more fields. Only the analysis of a running cluster reads the others."""
 
 Entry = tuple[int, int, RowChunk]
 """A (sequence number, queue, chunk) tuple for a chunk of captured requests. ``queue`` identifies the chunk's queue in the capture
@@ -77,6 +79,12 @@ def still_waiting(update: RingUpdate) -> list[RowChunk]:
     """Return the requests that are still awaiting a response, with their wait times so far."""
     now_ms = time.monotonic() * 1000
     return [chunk._replace(ended_ms=now_ms) for chunk in update.unfinished]
+
+
+def storable_chunk(chunk: RowChunk) -> RowChunk:
+    """Leave out the fields of a chunk's connection that recordings do not store. Its rows are not decoded."""
+    connection, rows = msgspec.msgpack.decode(chunk.packed, type=tuple[list[msgspec.Raw], msgspec.Raw])
+    return chunk._replace(packed=msgspec.msgpack.encode((connection[:_CONNECTION_FIELDS], rows)))
 
 
 def request_blocks(requests: StoredRequests) -> Iterator[Block]:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import msgspec
 import pytest
 
 from kafkalab.analysis.recording import file, growing_file
@@ -310,6 +311,14 @@ def test_a_file_of_format_1_opens_whole() -> None:
     assert failed.events[-1].title == "test_pay"
     writes = [(row.error, record.value) for row in rows_of(opened) for part in partitions_of(row) for record in part.records()]
     assert writes == [("", b"paid"), ("", b"paid"), ("NOT_ENOUGH_REPLICAS", b"refused")]
+
+
+@pytest.mark.parametrize("contents", [False, True])
+def test_a_stored_connection_has_no_more_fields_than_version_1_1_accepts(path: Path, contents: bool) -> None:
+    save_recording(path, recording_of(frame_of_everything()), ring_of(chunk_of(METADATA)).read(Cursor()), contents=contents)
+    ((_, _, chunk),) = open_recording(path).requests.finished
+    connection, _ = msgspec.msgpack.decode(chunk.packed)
+    assert len(connection) == 17
 
 
 @pytest.mark.parametrize("is_growing", [False, True])
