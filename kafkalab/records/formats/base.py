@@ -48,7 +48,7 @@ class RegistryAddress:
     password: str = field(default="", repr=False)
     cluster_id: str = ""
     """The id of the cluster that hosts the registry. It prevents clusters that use the same registry URL from sharing cached schemas."""
-    recorded: bytes = field(default=b"", repr=False)
+    recorded: bytes = field(default=b"", repr=False, kw_only=True)
     """If set, a recording's schemas, which are used instead of a server. They are encoded, so that the address is quick to hash."""
 
 
