@@ -34,6 +34,7 @@ from kafkalab.analysis.recording.requests import (
     request_blocks,
     rows_in,
     still_waiting,
+    storable_chunk,
 )
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.whole_file import whole_file
@@ -118,10 +119,12 @@ def save_recording(path: Path, recording: Recording, requests: RingUpdate | None
     """Write a recording file atomically.
 
     :param requests: the cluster's captured requests. If None, the requests that were loaded with the recording are used.
-    :param contents: if False, omit record keys, values and headers, and the data in user znodes.
+    :param contents: if False, omit record keys, values and headers, their schemas, and the data in user znodes.
     :raises RecordingError: if the file cannot be written, or the path is an existing file that is not a recording.
     """
     about = replace(recording.about, has_contents=contents and recording.about.has_contents)
+    if not contents:
+        about = replace(about, schemas=())
     if about.view is not None and not contents:
         about = replace(about, view=replace(about.view, traced_value=""))
     requests = requests or recording.requests
@@ -196,8 +199,8 @@ def storable(block: Block, layouts: Layouts | None, *, contents: bool) -> Block:
 
 def write_requests(file: IO[bytes], requests: StoredRequests, *, contents: bool) -> int:
     """Append requests to a file and return their uncompressed size."""
-    if not contents:
-        requests = requests._replace(chunks=[*map(chunk_without_contents, requests.chunks)])
+    chunks = requests.chunks if contents else map(chunk_without_contents, requests.chunks)
+    requests = requests._replace(chunks=[*map(storable_chunk, chunks)])
     size_bytes = 0
     for block in request_blocks(requests):
         write_block(file, block)
