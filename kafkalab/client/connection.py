@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, Final, Self
 
 from kafkalab.client.errors import ClientError, ConnectionFailed, NotKafka, TlsFailed, TlsRequired, Unreachable, Unsupported
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.client.tally import RequestTally
 from kafkalab.client.throttles import Throttles
 from kafkalab.client.tls_failures import describe_tls_failure
 from kafkalab.client.transport import Transport
@@ -228,6 +229,7 @@ class ClientConnection:
     def _send(self, api_key: ApiKey, version: int, body: Body, timeout_s: float) -> None:
         self._correlation_id = (self._correlation_id + 1) % 2**31
         chunks = encode_request(api_key, version, self._correlation_id, self._client_id, body)
+        RequestTally.note(self._address, self._client_id)
         self._transport.deadline = time.monotonic() + timeout_s
         for chunk in chunks:
             self._transport.send_all(chunk)
