@@ -5,6 +5,7 @@ FindCoordinator is never sent, because it would make the cluster create its inte
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
@@ -55,6 +56,7 @@ class GroupReadings:
         self.members_read: dict[str, float] = {}
         self._gauges = gauges
         self._offset_keys: dict[str, set[GroupOffsetKey]] = {}
+        self._doubts: Counter[str] = Counter()
         self.readings: Final = (
             Reading(self.directory.subjects, _list_groups, self.directory.keep, interval_s=4),
             *(self._members_reading(group_type) for group_type in _GROUP_TYPES),
@@ -62,8 +64,12 @@ class GroupReadings:
             self._commits_reading(_start_offsets, {_SHARE}),
         )
 
+    def doubt_members(self, names: Iterable[str]) -> None:
+        """Make reading these groups' members more urgent."""
+        self._doubts.update(name for name in names if GroupKey(name) in self._gauges.levels)
+
     def _members_reading(self, group_type: str) -> Reading:
-        subjects = partial(self._listed, {group_type})
+        subjects = partial(self._with_doubts, group_type)
         return Reading(
             subjects, partial(_describe, group_type), self._keep_members, interval_s=20, aspect=Aspect.MEMBERS, shown=shown_groups
         )
@@ -75,6 +81,12 @@ class GroupReadings:
         return {
             node_id: {name: listed for name, listed in groups.items() if listed.group_type in group_types}
             for node_id, groups in self.directory.by_broker.items()
+        }
+
+    def _with_doubts(self, group_type: str) -> dict[int, Subjects]:
+        return {
+            node_id: {name: (listed, self._doubts[name]) for name, listed in groups.items()}
+            for node_id, groups in self._listed({group_type}).items()
         }
 
     def _described(self, group_types: Collection[str]) -> dict[int, Subjects]:
@@ -107,6 +119,7 @@ class GroupReadings:
 
     def _remove(self, name: str) -> None:
         self._gauges.set(GroupKey(name), None)
+        del self._doubts[name]
         for key in self._offset_keys.pop(name, ()):
             self._gauges.set(key, None)
 

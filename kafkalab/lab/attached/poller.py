@@ -19,6 +19,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError, ConnectionFailed, Unreachable
 from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.client.tally import RequestTally
 from kafkalab.compat.modules import logger_name
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.attached.budget import RequestBudget
@@ -70,6 +71,7 @@ class Poller:
     """Polls a cluster from a background thread once :meth:`start` is called. Polling continues while the cluster is unresponsive.
 
     :param on_round: called on the poller's thread after each round's gauges are published.
+    :param wanted_members: called after ``on_round``. It returns the groups whose members should be read soon.
     """
 
     def __init__(
@@ -79,13 +81,17 @@ class Poller:
         security: ClientSecurity = PLAINTEXT,
         *,
         on_round: Callable[[Round], None] = lambda _: None,
+        wanted_members: Callable[[], Collection[str]] = tuple,
         clocks: Clocks = REAL_CLOCKS,
         client: KafkaClient | None = None,
         executor: Executor | None = None,
     ) -> None:
         self.client: Final = client or KafkaClient(bootstrap, CLIENT_ID, security=security)
         """Every request that is sent through this client is charged to the budget."""
+        self.others: Final = RequestTally(CLIENT_ID)
+        """The requests of the app's other clients, which take the place of background jobs."""
         self.is_attended = True
+        self._wanted_members = wanted_members
         self._clocks = clocks
         self._state = PolledState(hub, on_round, self.client.pause)
         self._schedule = Schedule()
@@ -110,6 +116,7 @@ class Poller:
 
     def start(self) -> None:
         """Start polling."""
+        self.others.open()
         self._thread.start()
 
     def show(self, focus: Focus) -> None:
@@ -130,6 +137,7 @@ class Poller:
     def close(self) -> None:
         """Cancel all requests and stop all threads."""
         self.client.close()
+        self.others.close()
         self._woken.set()
         if self._thread.is_alive():
             self._thread.join()
@@ -173,11 +181,13 @@ class Poller:
         return due_s - now_s if due_s - now_s > _PRECISION_S else 0.0
 
     def _settle_budget(self) -> None:
-        brokers = 0 if self.metadata is None else len(self.metadata.brokers)
+        brokers = {} if self.metadata is None else self.metadata.brokers
+        self.others.addresses = {broker.address for broker in brokers.values()}
+        self._budget.owe(self.others.take())
         sent = self.client.requests_sent
         self._budget.balance -= sent - self._requests_charged
         self._requests_charged = sent
-        self._budget.refill(self._clocks.steady(), brokers=brokers, is_attended=self.is_attended)
+        self._budget.refill(self._clocks.steady(), brokers=len(brokers), is_attended=self.is_attended)
 
     def _run_round(self) -> None:
         focus = self._focus
@@ -200,6 +210,7 @@ class Poller:
             self._start(self._foreground, jobs, PATIENCE_S)
             worker_cpu_s += self._collect(self._foreground)
         self._state.publish(focus, self._now_ms())
+        self._state.doubt_members(self._wanted_members())
         # First runs include one-time costs, such as compiling the protocol's codecs.
         cpu_s = 0.0 if has_new_jobs else worker_cpu_s + self._clocks.thread_cpu() - began_cpu_s
         if is_sweep:
@@ -233,7 +244,7 @@ class Poller:
         if now_s < self._background_due_s:
             return
         self._settle_budget()
-        affordable = math.floor(self._budget.balance + _PRECISION_S)
+        affordable = math.floor(self._budget.spare() + _PRECISION_S)
         jobs = [job for reading in self._state.readings for job in reading.jobs() if self._background.is_free(job)]
         self._start(self._background, self._schedule.choose(jobs, now_s, affordable=affordable, starving_max=math.ceil(self._budget.scale)))
 

@@ -114,6 +114,10 @@ class PolledState:
             results.some_read_ms = survey.at_ms
             results.some = job.subjects.keys()
 
+    def doubt_members(self, group_ids: Collection[str]) -> None:
+        """Make reading these groups' members more urgent."""
+        self._groups.doubt_members(group_ids)
+
     def publish(self, focus: Focus, at_ms: float) -> None:
         """Publish the changes, and the age of the data in ``focus``."""
         assert self.metadata is not None

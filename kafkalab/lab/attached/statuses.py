@@ -45,6 +45,7 @@ class StatusKeeper:
         self._has_news = threading.Event()
         self._thread: threading.Thread | None = None
         self._sampled_ms: dict[str, float] = {}
+        self._members_read_ms: dict[str, float] = {}
         self._ends_read_ms: dict[TopicPartition, float] = {}
         self._leaders: dict[Position, int] = {}
         self._brokers: frozenset[int] = frozenset()
@@ -68,12 +69,14 @@ class StatusKeeper:
         view = LevelView(polled.levels)
         with self._lock:
             self._follow_cluster(polled)
+            members_read_ms = {**self._members_read_ms, **polled.members_read}
+            self._members_read_ms = {name: at_ms for name, at_ms in members_read_ms.items() if GroupKey(name) in polled.levels}
             due = {name: at_ms for name, at_ms in polled.groups_read.items() if abs(at_ms - self._sampled_ms.get(name, 0)) >= SAMPLE_MS_MIN}
             for name, topics in self._topic_samples(view, due).items():
                 level = view.get(GroupKey(name))
                 # A share group's start offset is stored lazily, so it does not show the group's progress.
                 if level is not None and level.group_type != "share":
-                    self._watch.observe(name, GroupSample(due[name], level, topics, self._disturbed_ms))
+                    self._watch.observe(name, GroupSample(due[name], level, topics, self._disturbed_ms, members_read_ms[name]))
             self._sampled_ms = {name: at_ms for name, at_ms in (self._sampled_ms | due).items() if GroupKey(name) in polled.levels}
             self._watch.expire(self._sampled_ms, polled.at_ms)
             self._publish()
@@ -83,6 +86,11 @@ class StatusKeeper:
                 if (partition := view.get(PartitionKey(position.topic, position.partition))) is not None and partition.leader >= 0
             }
         self._has_news.set()
+
+    def wanted_members(self) -> list[str]:
+        """Return the groups whose members should be read soon, because a verdict depends on them."""
+        with self._lock:
+            return [name for name, read_ms in self._watch.wanted_members.items() if self._members_read_ms.get(name) == read_ms]
 
     def fetch_once(self, finder: RecordFinder) -> bool:
         """Send one Fetch request, to the broker that has waited longest for its turn. Return False if no record is wanted."""

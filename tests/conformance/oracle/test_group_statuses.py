@@ -7,7 +7,7 @@ from __future__ import annotations
 import threading
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
@@ -112,8 +112,11 @@ class Workload:
             while not self.stopping.wait(TICK_S) and not (name == "dead" and self.watched_s > 85):
                 if name == "rewound" and not is_rewound and self.watched_s > 60:
                     is_rewound = True
-                    for number in (0, 1):
-                        consumer.seek(TopicPartition(name, number, 0))
+                    starts = [TopicPartition(name, number, 0) for number in (0, 1)]
+                    for start in starts:
+                        consumer.seek(start)
+                    # librdkafka's automatic commits never move an offset backward.
+                    consumer.commit(offsets=starts, asynchronous=False)
                 limit = {"slow": 2, "bursty": 30, "rewound": 4}.get(name, 500)
                 for message in consumer.consume(limit, 0):
                     hangs = name == "hung" or (name == "hung-on-one" and message.partition() == 1)
@@ -155,6 +158,7 @@ def _brokers(directory: Path) -> Iterator[list[ApacheProcess]]:
         yield brokers
 
 
+@pytest.mark.timeout(900)
 def test_twelve_groups_get_their_verdicts_and_a_rolling_restart_marks_no_healthy_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -191,6 +195,7 @@ def test_twelve_groups_get_their_verdicts_and_a_rolling_restart_marks_no_healthy
         workload.attached_s = time.monotonic()
         stack.enter_context(closing(AttachedCluster(address, hub, is_read_only=True)))
         running.append(threads.submit(watch))
+        print(f"Attached to {address}", flush=True)
         wait_for(lambda: all(verdict in seen[name] for name, verdict in EXPECTED.items()), "all verdicts", timeout=240)
         stuck = hub.view().get(GroupStatusKey("hung-on-one"))
         for broker in brokers:
@@ -206,10 +211,15 @@ def test_twelve_groups_get_their_verdicts_and_a_rolling_restart_marks_no_healthy
 
     assert {name: set(seen[name]) for name in HEALTHY} == {name: {"ok"} for name in HEALTHY}
     assert set(seen["batch"]) <= {"ok", "stopped?"}
+    assert {name: _certain(seen[name]) for name in EXPECTED} == {name: {verdict} for name, verdict in EXPECTED.items()}
     assert stuck is not None
     assert stuck.record is not None
     assert (stuck.partition, stuck.record.offset) == (1, HANGS_AT)
     assert {name for name in sent if not name.startswith(_READING)} == set()
+
+
+def _certain(verdicts: Iterable[str]) -> set[str]:
+    return {verdict for verdict in verdicts if verdict != "ok" and not verdict.endswith("?")}
 
 
 def _is_in_sync(admin: AdminClient) -> bool:

@@ -131,7 +131,10 @@ class SyntheticAttachment:
         self.model = AttachedModel(Attachment("synthetic:1"))
         client.on_pause = self.update_model
         clocks = Clocks(lambda: client.now_s, lambda: client.now_s, thread_cpu)
-        self.poller = Poller("", hub, on_round=self.rounds.append, clocks=clocks, client=client, executor=_Inline())
+        self.wanted_members: list[str] = []
+        self.poller = Poller(
+            "", hub, on_round=self.rounds.append, wanted_members=self.wanted_members.copy, clocks=clocks, client=client, executor=_Inline()
+        )
 
     def update_model(self) -> None:
         events, levels, dropped = self.reader.drain()

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from contextlib import closing
+from statistics import fmean
+
 import pytest
 
 from kafkalab.app.attached_focus import focus_of
+from kafkalab.client.tally import RequestTally
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.freshness import missing_data, stale_age_ms
@@ -62,6 +66,22 @@ def test_the_requests_of_others_count_toward_the_budget(attached: SyntheticAttac
     assert attached.client.requests_sent - before <= 5 * 120
 
 
+def test_the_requests_of_other_clients_displace_background_reads_but_not_the_page(attached: SyntheticAttachment) -> None:
+    show(attached, CLIENT, "offsets", Link.group("group-1"))
+    attached.run(5)
+    rates = []
+    ages_ms = []
+    with closing(attached.poller.others):
+        attached.poller.others.open()
+        for _ in range(12):
+            for _ in range(5):
+                RequestTally.note(("synthetic", 1), "reader")
+            rates.append(attached.run(10) + 0.5)
+            ages_ms.append(attached.oldest_ms)
+    assert fmean(rates) <= 5
+    assert max(ages_ms) <= 2_000
+
+
 def test_what_is_not_shown_is_read_less_often_but_keeps_its_true_rate(attached: SyntheticAttachment) -> None:
     show(attached, CLIENT, "offsets", Link.group("group-1"))
     attached.rounds.clear()
@@ -76,6 +96,14 @@ def test_a_changed_group_state_is_noticed_in_the_background(attached: SyntheticA
     attached.client.states["group-2"] = "Empty"
     attached.run(30)
     assert attached.model.groups["group-2"].state == "Empty"
+
+
+def test_wanted_members_are_read_first(attached: SyntheticAttachment) -> None:
+    attached.run(100)
+    attached.rounds.clear()
+    attached.wanted_members.append("group-2")
+    attached.run(30)
+    assert sum("group-2" in finished.members_read for finished in attached.rounds) >= 3
 
 
 def test_a_group_survives_the_move_of_its_coordinator_but_not_its_deletion(attached: SyntheticAttachment) -> None:

@@ -41,6 +41,8 @@ class GroupSample(NamedTuple):
     topics: Mapping[str, TopicSample]
     disturbed_ms: float
     """When the cluster last lost or gained a broker, or could not be reached."""
+    members_ms: float
+    """When ``level`` was read. Members are read less often than offsets."""
 
 
 class _Move(NamedTuple):
@@ -191,16 +193,19 @@ class Sampling:
 
     def _follow_members(self) -> None:
         group = self._group
+        if self._sample.members_ms == group.members_ms:
+            return
+        group.members_ms = self._sample.members_ms
         before = group.member_ids
         group.member_ids = frozenset(member.member_id for member in self._sample.level.members)
         if not group.member_ids:
             group.unrest = None
         elif self._is_rebalancing or (before and before != group.member_ids):
             if group.unrest is not None or not self._is_disturbed:
-                group.unrest = group.unrest or Unrest(self._now_ms, self._now_ms)
-                group.unrest.last_ms = self._now_ms
+                group.unrest = group.unrest or Unrest(group.members_ms, group.members_ms)
+                group.unrest.last_ms = group.members_ms
                 group.unrest.rebalances_seen += self._is_rebalancing and not self._is_disturbed
-        elif group.unrest is not None and self._now_ms - group.unrest.last_ms >= SETTLED_MS:
+        elif group.unrest is not None and group.members_ms - group.unrest.last_ms >= SETTLED_MS:
             group.unrest = None
 
     def _note_rewind(self) -> None:

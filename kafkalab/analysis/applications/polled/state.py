@@ -100,7 +100,7 @@ class Unrest:
     since_ms: float
     last_ms: float
     rebalances_seen: int = 0
-    """The number of samples that caught the group in a rebalance."""
+    """The number of reads that caught the group in a rebalance."""
 
 
 @dataclass(slots=True)
@@ -111,6 +111,8 @@ class PolledGroup:
     coordinator_id: int
     topics: dict[str, PolledTopic] = field(default_factory=dict)
     member_ids: frozenset[str] = frozenset()
+    members_ms: float = -math.inf
+    """When its state and members were read."""
     commit_ms_min: float = 0.0
     has_caught_up: bool = False
     """Whether it has been seen at the very end of a partition. A group that commits one record too few never is."""

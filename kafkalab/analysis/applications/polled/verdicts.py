@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.applications.consumers import CONNECT_COMMIT_MS
-from kafkalab.analysis.applications.pace import PATIENCE_FACTOR_MIN, TopicPace
+from kafkalab.analysis.applications.pace import LATE_MS_MIN, PATIENCE_FACTOR_MIN, TopicPace
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.stoppages import MAY_BE_COLLECTING, MAY_COME_BACK, SHUTDOWN_MS_MAX
@@ -22,6 +22,8 @@ ABANDONED_MS: Final = 24 * 3_600_000
 UNREST_MS_MIN: Final = 60_000
 """How long a group may keep rebalancing. It is longer than the default session timeout, for which a rebalance can wait."""
 REBALANCES_SEEN_MIN: Final = 3
+UNREST_READ_MS: Final = 8_000
+"""How often to ask for the members of a group that has not settled."""
 _BY_URGENCY: Final[Sequence[GroupCondition]] = ("stopped", "stuck", "rebalancing", "falling-behind", "abandoned", "ok")
 _OK: Final = GroupStatus()
 _NOT_WATCHED: Final = translatable("KafkaLab has not watched it long enough to be sure.")
@@ -44,6 +46,20 @@ def is_abandoned(topic: PolledTopic, now_ms: float) -> bool:
         return False
     places = topic.places.values()
     return any(_age_ms(place, now_ms) >= ABANDONED_MS or place.position.offset < place.start < place.end for place in places)
+
+
+def needs_members(group: PolledGroup) -> bool:
+    """Whether the verdict depends on members that may have changed since they were read."""
+    if group.unrest is not None:
+        return group.read_ms - group.members_ms >= UNREST_READ_MS
+    places = (place for topic in group.topics.values() for place in topic.places.values())
+    late = (place for place in places if place.wait is not None and place.wait.is_late)
+    return bool(group.member_ids) and not all(_were_members_read(group, place) for place in late)
+
+
+def _were_members_read(group: PolledGroup, place: Place) -> bool:
+    """Whether the members were read well after a wait began. Earlier ones may have finished their work and left."""
+    return group.members_ms - place.since_ms >= LATE_MS_MIN
 
 
 def _urgency(status: GroupStatus) -> tuple[bool, bool, int]:
@@ -105,7 +121,7 @@ class _TopicJudge:
 
     def _stall(self) -> GroupStatus | None:
         stalled = [place for place in self._waiting if place.wait is not None and place.wait.is_stalled]
-        if not stalled:
+        if not any(_were_members_read(self._group, place) for place in stalled):
             return None
         before = self._topic.status
         was_certain = before.status == "stuck" and before.is_certain and any(_is_named(place, before) for place in stalled)

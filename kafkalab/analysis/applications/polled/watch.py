@@ -10,7 +10,7 @@ from kafkalab.analysis.applications.pace import Pace
 from kafkalab.analysis.applications.polled.lookups import places_to_look_up
 from kafkalab.analysis.applications.polled.sampling import STEP_MS_MAX, GroupSample, Sampling
 from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGroup, Position
-from kafkalab.analysis.applications.polled.verdicts import judge_group
+from kafkalab.analysis.applications.polled.verdicts import judge_group, needs_members
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.group_statuses import GroupStatus
 
@@ -25,6 +25,8 @@ class GroupWatch:
 
     def __init__(self) -> None:
         self.statuses: dict[str, GroupStatus] = {}
+        self.wanted_members: dict[str, float] = {}
+        """The groups whose members should be read again, and when they were last read."""
         self._groups: dict[str, PolledGroup] = {}
         self._wanted: dict[str, list[Place]] = {}
         self._changes: dict[str, GroupStatus | None] = {}
@@ -38,6 +40,10 @@ class GroupWatch:
         Sampling(group, sample).apply()
         if group.rewind is not None and sample.at_ms - group.rewind.at_ms > REWIND_SHOWN_MS:
             group.rewind = None
+        if needs_members(group):
+            self.wanted_members[group_id] = group.members_ms
+        else:
+            self.wanted_members.pop(group_id, None)
         self._judge(group_id)
 
     def wanted_positions(self) -> list[Position]:
@@ -56,6 +62,7 @@ class GroupWatch:
         """Drop the groups that are gone, and doubt those that could not be read. A group can vanish while its coordinator moves."""
         for group_id in [group_id for group_id, group in self._groups.items() if now_ms - group.read_ms > STALE_MS]:
             self._wanted.pop(group_id, None)
+            self.wanted_members.pop(group_id, None)
             status = self.statuses[group_id]
             if group_id not in existing:
                 del self._groups[group_id]

@@ -32,6 +32,10 @@ class Group:
     disturbed_ms: float = 0.0
     is_denied: bool = False
     lookups: int = 0
+    members_interval_s: int = 0
+    """How long the members go unread, unless they are wanted."""
+    level: GroupLevel | None = None
+    members_ms: int = 0
     watch: GroupWatch = field(default_factory=GroupWatch)
     statuses: dict[int, GroupStatus] = field(default_factory=dict)
 
@@ -69,15 +73,22 @@ class Group:
             self.second += 1
         return self
 
-    def _poll(self) -> None:
+    def _read_members(self) -> None:
         assignment = (("orders", 0), ("orders", 1))
         member = GroupMemberLevel(member_id=self.member, instance_id=None, client_id="c", client_host="", assignment=assignment)
         members = (member,) if self.member else ()
-        level = GroupLevel(
+        self.members_ms = self.now_ms
+        self.level = GroupLevel(
             coordinator_id=1, state=self.state, generation=-1, protocol_type="consumer", protocol="", leader_id="", members=members
         )
+
+    def _poll(self) -> None:
+        if self.watch.wanted_members or self.now_ms - self.members_ms >= self.members_interval_s * 1000:
+            self._read_members()
+        assert self.level is not None
         partitions = {number: PartitionSample(self.committed[number], range(len(log))) for number, log in enumerate(self.logs)}
-        self.watch.observe("billing", GroupSample(self.now_ms, level, {"orders": TopicSample("id", partitions)}, self.disturbed_ms))
+        topics = {"orders": TopicSample("id", partitions)}
+        self.watch.observe("billing", GroupSample(self.now_ms, self.level, topics, self.disturbed_ms, self.members_ms))
         self.watch.take_lookups({position: self._look_up(position) for position in self.watch.wanted_positions()})
         self.statuses[self.second] = self.last
 
@@ -196,6 +207,28 @@ def test_a_batch_job_is_never_an_alarm_and_is_not_doubted_once_it_has_come_back(
     group = Group().run(batch, intervals_s, until_s=3_000)
     assert set(group.verdicts) <= {"ok", "stopped?"}
     assert {verdict_of(status) for second, status in group.statuses.items() if second > 700} == {"ok"}
+
+
+def test_a_job_that_has_left_since_its_members_were_read_is_not_stuck() -> None:
+    def short_job(group: Group) -> None:
+        group.write(1)
+        group.member = "a" if group.second % 60 <= 5 else ""
+        if group.member:
+            group.work()
+
+    assert set(Group(members_interval_s=60).run(short_job, (4,)).verdicts) <= {"ok", "stopped?"}
+
+
+def test_a_hung_group_does_not_wait_for_the_next_regular_read_of_its_members() -> None:
+    assert verdict_of(Group(members_interval_s=1_000).run(hung, (4,), until_s=BREAKS_S + 40).last) == "stuck"
+
+
+def test_one_read_that_catches_a_rebalance_marks_nothing() -> None:
+    def starting(group: Group) -> None:
+        group.state = "PreparingRebalance" if group.second == 100 else "Stable"
+        healthy(group)
+
+    assert Group(members_interval_s=100).run(starting, (4,)).verdicts == ["ok"]
 
 
 @every_interval
