@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from contextlib import suppress
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
-from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed, check
+from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed
 from kafkalab.client.metadata import by_topic
 from kafkalab.client.partition_requests import Ask, Outcomes, ask_leaders, by_partition
-from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.record.batch import iter_records
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import ListOffsetsRequest, ListOffsetsResponse
@@ -102,19 +100,3 @@ def log_ranges(client: KafkaClient, partitions: Iterable[TopicPartition]) -> dic
     starts = list_offsets(client, dict.fromkeys(partitions, EARLIEST))
     ends = list_offsets(client, dict.fromkeys(starts, LATEST))
     return {partition: range(starts[partition].offset, ends[partition].offset) for partition in sorted(starts)}
-
-
-def timestamp_at(client: KafkaClient, partition: TopicPartition, offset: int) -> int:
-    """Return the timestamp of the record at the given offset. Failed requests are not retried.
-
-    If that record no longer exists, use the next record in the same batch. Return -1 if there is no such record.
-    """
-    # A one-byte limit is enough, because a broker always returns the complete first batch, regardless of the size limit (KIP-74).
-    topics = by_topic([(partition, {"partition": partition.partition, "fetch_offset": offset, "partition_max_bytes": 1})], "topic")
-    response = client.send(client.leader(partition), ApiKey.FETCH, {"replica_id": -1, "topics": topics})
-    check(response.error_code)
-    for result in (entry for topic in response.responses for entry in topic.partitions):
-        check(result.error_code, str(partition))
-        with suppress(ApiError):
-            return next((record.timestamp for record in iter_records(result.records or b"") if record.offset >= offset), -1)
-    return -1

@@ -127,7 +127,7 @@ class Listing:
                 self._wake.clear()
             if (self._is_behind or (self._is_live and time.monotonic() >= next_round)) and not self._is_full():
                 self._is_behind = False
-                next_round = time.monotonic() + TAIL_INTERVAL_S / 2
+                next_round = time.monotonic() + (self._query.tail_pause_s or TAIL_INTERVAL_S / 2)
                 self._catch_up(logs)
             self._report()
 

@@ -55,6 +55,8 @@ class RecordQuery:
     """If set, these partitions are read instead of a cluster."""
     is_latest: bool = False
     """Whether to list only the latest value of each key. ``start`` must be NEWEST."""
+    tail_pause_s: float = 0.0
+    """The time between two checks for new records in live mode; 0 for the default."""
 
 
 class LatestStatus(NamedTuple):

@@ -4,7 +4,6 @@ consumer groups are on screen.
 
 from __future__ import annotations
 
-from contextlib import suppress
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
@@ -21,8 +20,9 @@ if TYPE_CHECKING:
     from kafkalab.ui.shell.changes.query import Query
 
 ASK_INTERVAL_S: Final = 1.0
-FETCHES_MAX: Final = 25
-"""The maximum number of fetches per poll interval. The number is limited because each fetch returns a whole batch."""
+ATTACHED_ASK_INTERVAL_S: Final = 10.0
+PLACES_PER_S: Final = 25
+"""The number of timestamps is limited, because each one needs a whole batch."""
 Place = tuple[str, TopicPartition]
 
 
@@ -52,13 +52,15 @@ class RecordTimes(QObject):
         is_wanted = not self._context.is_past and (stage.current == CLIENT or stage.tab.key == "groups")
         if is_wanted != self._tracker.is_fetching_times:
             self._history.edit(partial(_set_fetching, is_wanted))
-        if not is_wanted or not self._query.is_due(ASK_INTERVAL_S):
+        interval_s = ASK_INTERVAL_S if self._cluster.attachment is None else ATTACHED_ASK_INTERVAL_S
+        if not is_wanted or not self._query.is_due(interval_s):
             return
         if due := self._due or self._missing_timestamps(list(self._cluster.groups.values())):
-            self._due = due[FETCHES_MAX:]
-            self._query.ask(
-                lambda client: _record_times(client, due[:FETCHES_MAX]), lambda times: self._history.edit(partial(_add_times, times))
-            )
+            shown = stage.page.subject and stage.page.subject.name
+            due.sort(key=lambda entry: entry[0][0] != shown)
+            count = round(PLACES_PER_S * interval_s)
+            self._due = due[count:]
+            self._query.ask(lambda client: _record_times(client, due[:count]), lambda times: self._history.edit(partial(_add_times, times)))
 
     def _missing_timestamps(self, groups: list[Group]) -> list[tuple[Place, int, int]]:
         """List the committed offsets whose record timestamp still has to be fetched. Each entry includes the partition's log
@@ -84,11 +86,8 @@ def _add_times(times: dict[Place, tuple[int, int]], cluster: ClusterModel) -> No
 
 
 def _record_times(client: KafkaClient, due: list[tuple[Place, int, int]]) -> dict[Place, tuple[int, int]]:
-    from kafkalab.client.errors import BrokerError, Unreachable
-    from kafkalab.client.offsets import timestamp_at
+    from kafkalab.records.tracing.timestamps import timestamps_at
 
-    found = {}
-    for place, committed, log_start in due:
-        with suppress(BrokerError, Unreachable):
-            found[place] = committed, timestamp_at(client, place[1], max(committed, log_start))
-    return found
+    positions = {(place, committed): (place[1], max(committed, log_start)) for place, committed, log_start in due}
+    found = timestamps_at(client, positions.values())
+    return {place: (committed, found[position]) for (place, committed), position in positions.items() if position in found}

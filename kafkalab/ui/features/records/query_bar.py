@@ -29,6 +29,7 @@ from kafkalab.ui.widgets.format_chooser import FormatChooser
 
 TYPING_PAUSE_MS: Final = 350
 STARTS: Final = tuple(Start)
+ATTACHED_TAIL_PAUSE_S: Final = 2.0
 
 
 class _TopicQuery(NamedTuple):
@@ -209,6 +210,7 @@ class QueryBar(QWidget):
             self._directory(),
             access.security,
             is_latest=self.latest.isChecked(),
+            tail_pause_s=0.0 if self._context.cluster.attachment is None else ATTACHED_TAIL_PAUSE_S,
         )
 
     def _directory(self) -> str:
