@@ -229,24 +229,27 @@ class SidebarModel(QAbstractItemModel):
             if parent.children[position].face.key not in wanted:
                 self._remove(parent, position)
             position -= 1
+        if faces and not parent.children:
+            self._insert(parent, 0, faces)
+            return
+        existing = {child.face.key: child for child in parent.children}
         for row, face in enumerate(faces):
+            old = existing.pop(face.key, None)
             if row < len(parent.children) and parent.children[row].face.key == face.key:
                 self._set_display_data(parent.children[row], face)
                 continue
             # The row is either new or has moved. If it has moved, remove it from its old position first.
-            for other in range(row + 1, len(parent.children)):
-                if parent.children[other].face.key == face.key:
-                    self._remove(parent, other)
-                    break
-            self._insert(parent, row, face)
+            if old is not None:
+                self._remove(parent, old.row)
+            self._insert(parent, row, [face])
 
-    def _insert(self, parent: _Item, row: int, face: Face) -> None:
-        self.beginInsertRows(self._index(parent), row, row)
-        item = _Item(face, parent, row)
-        parent.children.insert(row, item)
-        for later in range(row + 1, len(parent.children)):
+    def _insert(self, parent: _Item, row: int, faces: Sequence[Face]) -> None:
+        self.beginInsertRows(self._index(parent), row, row + len(faces) - 1)
+        items = [_Item(face, parent, row) for face in faces]
+        parent.children[row:row] = items
+        for later in range(row, len(parent.children)):
             parent.children[later].row = later
-        self._by_link[face.key] = item
+        self._by_link.update((item.face.key, item) for item in items)
         self.endInsertRows()
 
     def _remove(self, parent: _Item, row: int) -> None:

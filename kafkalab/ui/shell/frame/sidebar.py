@@ -209,8 +209,8 @@ class Sidebar(QWidget):
         self._filter.setVisible(bool(text))
         self._lay_out()
 
-    def _rows_inserted(self, parent: QModelIndex) -> None:
-        if self._model.rowCount(parent) == 1 and parent.data(ExpandedRole):
+    def _rows_inserted(self, parent: QModelIndex, first: int, last: int) -> None:
+        if self._model.rowCount(parent) == last - first + 1 and parent.data(ExpandedRole):
             self.tree_of(parent).expand(parent)
         self._layout_timer.start()
 
