@@ -57,6 +57,8 @@ def _starting(subject: Subject) -> Caption | None:
     cluster = subject.cluster
     if cluster.health.level is not HealthLevel.STARTING or any(map(_is_away, cluster.nodes.values())):
         return None
+    if cluster.attachment is not None:
+        return Caption(CaptionKind.STARTING, tr("Connecting"))
     return Caption(CaptionKind.STARTING, tr("Starting. A broker can lead partitions once it has registered with the active controller."))
 
 
