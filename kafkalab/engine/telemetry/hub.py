@@ -232,6 +232,11 @@ class TelemetryHub:
             self._readers.add(reader)
         return reader
 
+    def has_unread_levels(self) -> bool:
+        """Whether a reader has yet to drain a changed gauge."""
+        with self._lock:
+            return any(reader._changed for reader in self._readers)
+
     def levels(self) -> dict[LevelKey, Level]:
         """A copy of all current telemetry values."""
         with self._lock:

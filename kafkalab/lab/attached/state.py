@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections import defaultdict
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -10,7 +11,7 @@ from kafkalab.client.metadata import ClusterMetadata, TopicMetadata
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, ReplicaLevel, TopicLevel
+from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.lab.attached.controller import QuorumReadings
 from kafkalab.lab.attached.coordinators import GroupReadings
@@ -25,8 +26,9 @@ from kafkalab.lab.attached.transactions import TransactionReadings
 from kafkalab.lab.attached.workers import Outcome
 
 PORTION: Final = 6_000
-"""The most replica updates that are published at once."""
-PORTION_PAUSE_S: Final = 0.25
+"""About the most gauges of topics, partitions and replicas that are published at once."""
+PORTION_PAUSE_S: Final = 0.1
+PORTION_PAUSES_MAX: Final = 100
 
 
 @dataclass(slots=True)
@@ -161,6 +163,8 @@ class PolledState:
             levels |= self._gauges.levels
         elif self._has_published:
             self._publish_replicas_early(changes)
+        else:
+            events = self._publish_topics_early(events, levels)
         self._hub.take_in(events, levels, 0)
         if self.metadata is None:
             return
@@ -178,9 +182,32 @@ class PolledState:
         """Move full portions of replica updates from ``changes`` to the hub, so that the window can handle input between them."""
         keys = [key for key, level in changes.new.items() if isinstance(level, ReplicaLevel) and changes.old[key] is not None]
         while len(keys) > PORTION:
-            self._hub.take_in((), {key: changes.new.pop(key) for key in keys[-PORTION:]}, 0)
+            self._publish_portion((), {key: changes.new.pop(key) for key in keys[-PORTION:]})
             del keys[-PORTION:]
+
+    def _publish_topics_early(self, events: list[Event], levels: dict[LevelKey, Level | None]) -> list[Event]:
+        """Move full portions of whole topics from the first round's ``levels`` to the hub. Return the events that are left."""
+        by_topic: defaultdict[str, list[LevelKey]] = defaultdict(list)
+        for key in levels:
+            if isinstance(key, TopicKey | PartitionKey | ReplicaKey):
+                by_topic[key.topic].append(key)
+        portion: list[LevelKey] = []
+        for keys in by_topic.values():
+            portion += keys
+            if len(portion) >= PORTION:
+                # Partitions need their brokers. The last event, which reports the contact, waits until everything is there.
+                self._publish_portion(events[:-1], {key: levels.pop(key) for key in portion})
+                events = events[-1:]
+                portion = []
+        return events
+
+    def _publish_portion(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None]) -> None:
+        """Publish some gauges, and wait for the window to take them. Otherwise, they would be merged with the next ones."""
+        self._hub.take_in(events, levels, 0)
+        for _ in range(PORTION_PAUSES_MAX):
             self._pause(PORTION_PAUSE_S)
+            if not self._hub.has_unread_levels():
+                return
 
 
 def _leaders(topic: TopicMetadata | None) -> list[int]:

@@ -11,6 +11,7 @@ from kafkalab.app.attached_focus import focus_of
 from kafkalab.client.tally import RequestTally
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.core.states import HealthLevel
 from kafkalab.ui.model.freshness import missing_data, stale_age_ms
 from kafkalab.ui.shell.parts.stage import CLIENT, CLIENTS, CLUSTER, NODE, TOPIC
 from tests.support.fakes.large_cluster_client import RECORDS_PER_S, SyntheticAttachment
@@ -144,3 +145,12 @@ def test_many_changes_reach_the_window_in_portions(attached: SyntheticAttachment
     attached.run(5)
     offsets = 6 * 4
     assert max(update.gauges for update in attached.updates) <= 50 + offsets
+
+
+def test_the_first_round_reaches_the_window_in_portions(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.lab.attached.state.PORTION", 50)
+    attached = SyntheticAttachment()
+    attached.run(1)
+    assert max(update.gauges for update in attached.updates) <= 60
+    assert len(attached.model.topics) == 12
+    assert attached.model.health.level is HealthLevel.HEALTHY
