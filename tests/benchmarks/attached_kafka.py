@@ -63,10 +63,12 @@ def _proxy(routes: Mapping[int, int], counts: Any) -> None:
     asyncio.run(serve())
 
 
-def _write(producer: Producer, topics: int, records: int) -> None:
+def _write(producer: Producer, topics: int, records: int, age_s: int = 0) -> None:
+    timestamp_ms = int((time.time() - age_s) * 1000)
     for topic in range(topics):
         for number in range(PARTITIONS * records):
-            producer.produce(f"topic-{topic}", f'{{"id": {number}, "text": "{"x" * 150}"}}', partition=number % PARTITIONS)
+            value = f'{{"id": {number}, "text": "{"x" * 150}"}}'
+            producer.produce(f"topic-{topic}", value, partition=number % PARTITIONS, timestamp=timestamp_ms)
         producer.poll(0)
     producer.flush(120)
 
@@ -84,7 +86,7 @@ def _fill(address: str) -> None:
     admin = AdminClient(config)
     for created in admin.create_topics([NewTopic(f"topic-{number}", PARTITIONS, 2) for number in range(TOPICS)]).values():
         created.result()
-    _write(Producer(config), TOPICS, RECORDS)
+    _write(Producer(config), TOPICS, RECORDS, age_s=600)
     for number in range(GROUPS):
         offsets = [TopicPartition(f"topic-{number}", index, 10) for index in range(PARTITIONS)]
         with closing(Consumer({**config, "group.id": f"group-{number}"})) as consumer:
@@ -131,6 +133,8 @@ def _script(counts: Any, seconds: float, user: User) -> Steps:
     window = user.session.window
     yield lambda: sum(group.lag > 0 for group in model.groups.values()) == GROUPS
     print(f"First screen with the lag of all groups: {time.monotonic() - began_s:.2f} s, {sum(counts)} requests")
+    yield lambda: all(window.context.findings.marks.get(group.link) for group in model.groups.values())
+    print(f"Provisional statuses of all groups: {time.monotonic() - began_s:.2f} s, {sum(counts)} requests")
     yield from _watch(user, "First screen", seconds, counts)
     window.context.show_link(Link.group("group-7"))
     yield from _watch(user, "Group page", seconds, counts)
@@ -141,6 +145,9 @@ def _script(counts: Any, seconds: float, user: User) -> Steps:
     print(f"First match of a trace: {time.monotonic() - began_s:.2f} s")
     yield lambda: not feed.trace.is_searching
     print(f"Whole trace: {time.monotonic() - began_s:.2f} s, {counts[ApiKey.FETCH]} Fetch requests since the start")
+    yield from _watch(user, "Open trace", seconds, counts)
+    window.context.show_link(Link.topic("topic-7"))
+    yield from _watch(user, "Topic page", seconds, counts)
     window.context.show_link(Link.cluster())
     window.showMinimized()
     yield from _watch(user, "Minimized", 1.5 * seconds, counts)
