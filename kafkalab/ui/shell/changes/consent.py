@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from PySide6.QtWidgets import QCheckBox, QDialog
+from PySide6.QtWidgets import QCheckBox
 
 from kafkalab.ui.bridge.calls import Call, Several
 from kafkalab.ui.language import tr, tr_message
@@ -56,5 +56,5 @@ def ask_for_consent(context: WindowContext, asked: Call | Several, decide: Calla
         decide(True)
         return
     dialog = ConsentDialog(context, tr_message(asked.text(context.cluster.node_name)), f"▲ {context.consent.loss_of(asked)}")
-    dialog.finished.connect(lambda result: decide(result == QDialog.DialogCode.Accepted))
+    dialog.finished.connect(lambda result: decide(result == ConsentDialog.DialogCode.Accepted))
     dialog.open()
