@@ -35,7 +35,7 @@ def places_to_look_up(group: PolledGroup) -> Iterator[Place]:
         if is_unsubscribed or is_abandoned(topic, group.read_ms):
             continue
         late_ms = pace.rhythm.late_ms(group.commit_ms_min)
-        if topic.attendance.active_ms != group.read_ms:
+        if topic.attendance.active_ms != group.read_ms and not topic.has_leftovers:
             late_ms = max(late_ms, topic.attendance.returns.late_ms(0.0))
         yield from _unread_places(group, topic, late_ms)
 

@@ -92,6 +92,11 @@ class PolledTopic:
     """The end of a partition that had an old record waiting at the first look. None once the group is seen to catch up."""
     status: GroupStatus = field(default_factory=GroupStatus)
 
+    @property
+    def has_leftovers(self) -> bool:
+        """Whether the last commit left older records unread. A batch job leaves none, but a reset of the offsets can."""
+        return any(place.left_min > 1 for place in self.places.values())
+
 
 @dataclass(slots=True)
 class Unrest:

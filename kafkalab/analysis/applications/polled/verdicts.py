@@ -95,7 +95,8 @@ class _TopicJudge:
         returns = attendance.returns
         is_regular = returns.is_known
         if attendance.away_ms < returns.patience_ms:
-            return self._at(self._waiting, "stopped", MAY_COME_BACK) if attendance.was_steady and not is_regular else None
+            is_suspect = attendance.was_steady or self._topic.has_leftovers
+            return self._at(self._waiting, "stopped", MAY_COME_BACK) if is_suspect and not is_regular else None
         return self._at(self._waiting, "stopped", "" if attendance.was_steady or is_regular else MAY_COME_BACK)
 
     def _never_active(self) -> GroupStatus:

@@ -302,3 +302,13 @@ def test_a_verdict_without_fresh_samples_becomes_uncertain_and_goes_with_its_gro
     assert verdict_of(group.last) == "stuck?"
     group.watch.expire((), group.now_ms + STALE_MS)
     assert group.watch.take_changes() == {"billing": None}
+
+
+@every_interval
+def test_a_dead_group_stays_marked_after_its_offsets_are_moved_a_little(intervals_s: Sequence[int]) -> None:
+    def moved(group: Group) -> None:
+        if group.second == 900:
+            group.done = [offset + 100 for offset in group.done]
+        dead(group)
+
+    assert verdict_of(Group().run(moved, intervals_s).last) == "stopped?"
