@@ -91,8 +91,14 @@ def _started_at_end(subject: Subject, reading: _Reading) -> Caption | None:
     return Caption(CaptionKind.STARTED_AT_END, text.format(group=reading.name)) if has_skipped else None
 
 
+def _is_read_without_members(subject: Subject, group: Group) -> bool:
+    """Whether a running application assigns itself partitions, as Flink does, and only stores its offsets in the group."""
+    return not group.protocol_type and any(reader.is_running for reader in readers_of(subject.cluster, group.group_id))
+
+
 def _stopped(subject: Subject, reading: _Reading) -> Caption | None:
-    if not _unread(subject, reading):
+    # An attached cluster's fetches cannot be seen, so its groups are judged by their statuses.
+    if subject.cluster.attachment is not None or not _unread(subject, reading) or _is_read_without_members(subject, reading.group):
         return None
     if reading.group.members:
         text = tr(

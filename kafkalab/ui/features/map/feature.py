@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.ranking import Rank
 from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.features.map.offers import Offers, is_own_cluster
 from kafkalab.ui.features.map.rates import Rates
@@ -63,8 +64,9 @@ def install(context: WindowContext) -> None:
         )
         entries = context.findings.about([Link.cluster()])
         if context.stage.tab.key in (FLOW, "main"):
-            # Only the two diagrams show applications.
-            entries = [entry for entry in context.findings.entries if entry.is_problem]
+            # Only the two diagrams show applications. An attached cluster's first answers are all uncertain.
+            shows_uncertain = cluster.attachment is not None
+            entries = [each for each in context.findings.entries if each.is_problem or (shows_uncertain and each.rank is Rank.UNCERTAIN)]
         offer = offered()
         suggestion = None if offer is None else Diagnosis(offer.headline, actions=offer.actions, tone=Tone.MUTED)
         if suggestion is not None and cluster.notice is not None and not cluster.notice.actions:

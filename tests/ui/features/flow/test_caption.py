@@ -16,6 +16,7 @@ from kafkalab.ui.features.flow.caption_order import captions_of
 from kafkalab.ui.features.flow.controller_strip import CONTROLLERS_HEIGHT, add_controllers, controllers_of
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
+from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.diagnoses.notice import REPLAY_ELECTION
@@ -218,6 +219,21 @@ def test_the_project_graph_does_not_count_a_groups_state_among_its_findings(scen
     subject = Subject(scene.model, [], scene.model.now_ms)
     assert CaptionKind.STOPPED_GROUP in [each.kind for each in captions_of(subject)]
     assert CaptionKind.STOPPED_GROUP not in [each.kind for each in captions_of(subject, [finding])]
+
+
+def test_an_attached_clusters_group_is_not_called_stopped_for_lack_of_members(scene: Scene) -> None:
+    scene.stopped_group()
+    scene.model.attachment = Attachment("localhost:1")
+    assert scene.captions()[0].kind is CaptionKind.HEALTHY
+
+
+@pytest.mark.parametrize(("protocol_type", "kind"), [("", CaptionKind.HEALTHY), ("consumer", CaptionKind.STOPPED_GROUP)])
+def test_a_reader_that_never_joins_its_group_is_not_called_stopped(scene: Scene, protocol_type: str, kind: CaptionKind) -> None:
+    scene.stopped_group()
+    scene.model.groups["billing"].protocol_type = protocol_type
+    scene.report_reader(0, 0)
+    scene.model.applications["audit"].groups = ("billing",)
+    assert scene.captions()[0].kind is kind
 
 
 def test_a_new_group_that_reads_from_the_start_is_no_surprise(scene: Scene) -> None:
