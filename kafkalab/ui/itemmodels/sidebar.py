@@ -158,7 +158,7 @@ class SidebarModel(QAbstractItemModel):
                 self._sync(self._by_link[place.link], [Face(child.link, child.title, child.glyph) for child in place.rows()])
         for group in self._cluster.groups.values():
             if (item := self._by_link.get(group.link)) is not None:
-                self._set_display_data(item, group_face(self._cluster, group).without_prefix(item.face.hidden_prefix))
+                self._set_display_data(item, group_face(group).without_prefix(item.face.hidden_prefix))
         for application in self._cluster.applications.values():
             if (item := self._by_link.get(application.link)) is not None:
                 self._set_display_data(item, application_face(self._cluster, application, hides_status=self.hides_status))

@@ -110,7 +110,7 @@ def application_rows(cluster: ClusterModel, matches: Callable[[str], bool], *, h
     for group in cluster.groups.values():
         names = {cluster.application_of(member) for member in group.members}
         if any(map(matches, (group.group_id, *names, *(member.client_id for member in group.members)))):
-            groups.setdefault(owners.get(group.group_id, ""), {})[group.group_id] = group_face(cluster, group)
+            groups.setdefault(owners.get(group.group_id, ""), {})[group.group_id] = group_face(group)
     rows: list[Row] = []
     tools: list[Row] = []
     for name, application in sorted(applications.items(), key=lambda item: (natural(item[1].label), item[0])):
@@ -206,10 +206,10 @@ def _joined(*parts: str) -> str:
     return " · ".join(filter(None, parts))
 
 
-def group_face(cluster: ClusterModel, group: Group) -> Face:
-    """Build a group's row. It shows the state of an unstable group, and the offset lag unless a status says whether that matters."""
+def group_face(group: Group) -> Face:
+    """Build a group's row. It shows the state of an unstable group, and the offset lag of one without members."""
     is_settled = group.sign.tone not in (Tone.WARN, Tone.ERROR) and has_offsets(group)
-    shows_lag = is_settled and group.lag and (not group.members or cluster.attachment is not None)
+    shows_lag = is_settled and group.lag and not group.members
     lag = offset_lag_words(group.lag) if shows_lag else ""
     remark = lag if is_settled else group.sign.word
     tip = _joined(group.sign.word, trn("{n} member", "{n} members", len(group.members)), tr_message(group.cause))

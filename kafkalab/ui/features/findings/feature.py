@@ -9,6 +9,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.findings.counter import FindingsCounter, count_words
@@ -56,8 +57,8 @@ def install(context: WindowContext) -> None:
         return Heading(tr("Findings"), count_words(counts))
 
     def count() -> str:
-        problems = sum(entry.is_problem for entry in context.findings.entries)
-        return format_count(problems) if problems else ""
+        cards = sum(entry.rank is not Rank.ADVICE for entry in context.findings.entries)
+        return format_count(cards) if cards else ""
 
     def show_proof(finding: Finding) -> None:
         ids = frozenset(finding.request_ids)
