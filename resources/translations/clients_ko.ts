@@ -336,6 +336,10 @@
       <translation>이벤트</translation>
     </message>
     <message>
+      <source>First seen ({instance})</source>
+      <translation>처음 관찰됨({instance})</translation>
+    </message>
+    <message>
       <source>Started ({instance})</source>
       <translation>시작됨({instance})</translation>
     </message>

@@ -95,6 +95,10 @@
       <translation>원인 보기</translation>
     </message>
     <message>
+      <source>Connecting</source>
+      <translation>연결 중</translation>
+    </message>
+    <message>
       <source>Starting. A broker can lead partitions once it has registered with the active controller.</source>
       <translation>시작 중입니다. 브로커는 활성 컨트롤러에 등록된 후에 파티션의 리더가 될 수 있습니다.</translation>
     </message>

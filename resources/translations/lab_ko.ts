@@ -1115,6 +1115,10 @@
       <translation>기타 서비스</translation>
     </message>
     <message>
+      <source>The override file {path} was not applied. To include it, pass its directory to --compose.</source>
+      <translation>{path} 파일은 적용되지 않습니다. 적용하려면 --compose에 해당 디렉터리를 지정하세요.</translation>
+    </message>
+    <message>
       <source>Mounted files</source>
       <translation>마운트된 파일</translation>
     </message>
@@ -1141,10 +1145,6 @@
     <message>
       <source>KafkaLab replaces Redpanda with a Kafka broker for service {service}. Only its addresses, node ID and SASL properties are used.</source>
       <translation>KafkaLab은 {service} 서비스의 Redpanda를 Kafka 브로커로 대체합니다. 주소, 노드 ID, SASL 속성만 사용됩니다.</translation>
-    </message>
-    <message>
-      <source>The override file {path} was not applied. To include it, pass its directory to --compose.</source>
-      <translation>{path} 파일은 적용되지 않습니다. 적용하려면 --compose에 해당 디렉터리를 지정하세요.</translation>
     </message>
     <message>
       <source>Service {service} has an unknown field {field}. Did you mean {suggestion}?</source>
@@ -1465,6 +1465,10 @@
     <message>
       <source>Rootless Docker cannot reach this machine's loopback or bridge address. Run kafkalab compose up with --relay-host and another address of this machine. Other machines may be able to connect to that address.</source>
       <translation>Rootless Docker는 이 컴퓨터의 루프백 주소나 브리지 주소에 연결할 수 없습니다. --relay-host에 이 컴퓨터의 다른 주소를 지정하여 kafkalab compose up을 실행하세요. 다른 컴퓨터도 그 주소에 연결할 수 있을지 모릅니다.</translation>
+    </message>
+    <message>
+      <source>Docker did not name an address that its containers can reach, so the relays connect to loopback. On Linux, that works only with Docker Desktop. Start Docker first, or pass --relay-host.</source>
+      <translation>Docker가 컨테이너에서 접근할 수 있는 주소를 알려 주지 않아 릴레이가 루프백으로 연결합니다. Linux에서는 Docker Desktop에서만 동작합니다. Docker를 먼저 시작하거나 --relay-host를 지정하세요.</translation>
     </message>
   </context>
   <context>

@@ -159,8 +159,8 @@
       <translation>녹화 길이는 {span}이며, {start}부터 {end}까지입니다.</translation>
     </message>
     <message>
-      <source>Include the keys, values and headers of captured records</source>
-      <translation>캡처된 레코드의 키, 값, 헤더 포함</translation>
+      <source>Include the keys, values, headers and schemas of captured records</source>
+      <translation>캡처된 레코드의 키, 값, 헤더, 스키마 포함</translation>
     </message>
     <message>
       <source>In ZooKeeper mode, this option also saves the contents of any znodes that you created.</source>
@@ -171,12 +171,16 @@
       <translation>녹화</translation>
     </message>
     <message>
-      <source>Saving {path}</source>
-      <translation>{path} 저장 중</translation>
+      <source>Saved to {path} without schemas, so some records stay undecoded. {reason}</source>
+      <translation>{path}에 스키마 없이 저장했으므로 일부 레코드는 디코딩되지 않습니다. {reason}</translation>
     </message>
     <message>
       <source>Saved to {path}</source>
       <translation>{path}에 저장했습니다</translation>
+    </message>
+    <message>
+      <source>Saving {path}</source>
+      <translation>{path} 저장 중</translation>
     </message>
   </context>
 </TS>

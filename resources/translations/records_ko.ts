@@ -646,6 +646,10 @@
   <context>
     <name>kafkalab/records/formats/languages.py</name>
     <message>
+      <source>The schema with id {id} has the unsupported type {type}.</source>
+      <translation>ID가 {id}인 스키마는 지원하지 않는 {type} 유형입니다.</translation>
+    </message>
+    <message>
       <source>{name} is JSON, but neither an Avro schema nor a JSON Schema.</source>
       <translation>{name} 파일은 JSON이지만 Avro 스키마도 JSON Schema도 아닙니다.</translation>
     </message>
@@ -903,6 +907,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/formats/recorded.py</name>
+    <message>
+      <source>The recording has no schema with id {id}.</source>
+      <translation>녹화에 ID가 {id}인 스키마가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/formats/registry.py</name>
     <message>
       <source>Enter a registry URL such as http://host:8081.</source>
@@ -915,10 +926,6 @@
     <message>
       <source>KafkaLab stopped looking up schemas because many of the schema IDs were not found in the registry. Choose another format for these records.</source>
       <translation>레지스트리에 없는 스키마 ID가 너무 많습니다. 이 레코드에는 다른 형식을 선택하세요.</translation>
-    </message>
-    <message>
-      <source>The schema with id {id} has the unsupported type {type}.</source>
-      <translation>ID가 {id}인 스키마는 지원하지 않는 {type} 유형입니다.</translation>
     </message>
     <message>
       <source>The registry has no schema with id {id}.</source>
@@ -1440,6 +1447,25 @@
     <message>
       <source>Invalid arguments for the {name} generator. Example: {example}.</source>
       <translation>{name} 생성기는 {example} 형태로 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/writing/value_kinds.py</name>
+    <message>
+      <source>plain text</source>
+      <translation>일반 텍스트</translation>
+    </message>
+    <message>
+      <source>binary data</source>
+      <translation>바이너리 데이터</translation>
+    </message>
+    <message>
+      <source>data with a schema ID</source>
+      <translation>스키마 ID가 있는 데이터</translation>
+    </message>
+    <message>
+      <source>This sends {sent}, but the recent values in {topic} are {usual}. Its consumers may fail to read it.</source>
+      <translation>보내는 값은 {sent}이지만 {topic}의 최근 값은 {usual}입니다. 컨슈머가 읽지 못할 수 있습니다.</translation>
     </message>
   </context>
   <context>

@@ -333,8 +333,8 @@
       <translation>녹화의 요청을 읽을 수 없습니다: {reason}</translation>
     </message>
     <message>
-      <source>A recording has no schemas. To decode Avro or Protobuf, choose a schema file in the topic's Records tab.</source>
-      <translation>녹화에는 스키마가 없습니다. Avro나 Protobuf를 디코딩하려면 토픽의 레코드 탭에서 스키마 파일을 선택하세요.</translation>
+      <source>This recording has no schemas. To decode Avro or Protobuf, choose a schema file in the topic's Records tab.</source>
+      <translation>이 녹화에는 스키마가 없습니다. Avro나 Protobuf를 디코딩하려면 토픽의 레코드 탭에서 스키마 파일을 선택하세요.</translation>
     </message>
     <message>
       <source>Enter a key, an ID or a header value to list the records that contain it in all topics, with their writers and readers.</source>

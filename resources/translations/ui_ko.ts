@@ -4029,6 +4029,12 @@
         <numerusform>{topic}에 데드 레터 {n}개가 있습니다.</numerusform>
       </translation>
     </message>
+    <message numerus="yes">
+      <source>{n} were resent from this window.</source>
+      <translation>
+        <numerusform>이 창에서 {n}개를 재전송했습니다.</numerusform>
+      </translation>
+    </message>
     <message>
       <source>The latest: {finding}</source>
       <translation>가장 최근: {finding}</translation>

@@ -764,6 +764,10 @@
       <translation>▲ 제외됨. {reason}</translation>
     </message>
     <message>
+      <source>different format</source>
+      <translation>형식이 다름</translation>
+    </message>
+    <message>
       <source>copy at offset {offset}</source>
       <translation>오프셋 {offset}에 사본 있음</translation>
     </message>
@@ -784,8 +788,16 @@
       </translation>
     </message>
     <message>
+      <source>No header names the original topic, so {topic} is a guess from the name {name}.</source>
+      <translation>원래 토픽을 알려 주는 헤더가 없어 {name} 이름에서 {topic} 토픽을 추정했습니다.</translation>
+    </message>
+    <message>
       <source>Removed headers: {names}.</source>
       <translation>제거되는 헤더: {names}.</translation>
+    </message>
+    <message>
+      <source>Use “Edit and resend…” with the topic's format or schema instead, or reset the group's offset to replay the original.</source>
+      <translation>대신 “편집 후 재전송…”에서 토픽의 형식이나 스키마를 선택하거나, 그룹의 오프셋을 재설정해 원본을 다시 처리하세요.</translation>
     </message>
     <message numerus="yes">
       <source>No original topic was recognized for {n} records. Choose a topic to send them.</source>
@@ -938,6 +950,10 @@
     <message>
       <source>Load the original</source>
       <translation>원본 불러오기</translation>
+    </message>
+    <message>
+      <source>Choose the topic's format or schema next to the value.</source>
+      <translation>값 옆에서 토픽의 형식이나 스키마를 선택하세요.</translation>
     </message>
     <message>
       <source>In a compacted topic, this record becomes the key's latest value.</source>
