@@ -33,7 +33,7 @@ class Group:
     is_denied: bool = False
     lookups: int = 0
     members_interval_s: int = 0
-    """How long the members go unread, unless they are wanted."""
+    reads_wanted_members: bool = False
     level: GroupLevel | None = None
     members_ms: int = 0
     watch: GroupWatch = field(default_factory=GroupWatch)
@@ -83,7 +83,7 @@ class Group:
         )
 
     def _poll(self) -> None:
-        if self.watch.wanted_members or self.now_ms - self.members_ms >= self.members_interval_s * 1000:
+        if (self.reads_wanted_members and self.watch.wanted_members) or self.now_ms - self.members_ms >= self.members_interval_s * 1000:
             self._read_members()
         assert self.level is not None
         partitions = {number: PartitionSample(self.committed[number], range(len(log))) for number, log in enumerate(self.logs)}
@@ -220,7 +220,8 @@ def test_a_job_that_has_left_since_its_members_were_read_is_not_stuck() -> None:
 
 
 def test_a_hung_group_does_not_wait_for_the_next_regular_read_of_its_members() -> None:
-    assert verdict_of(Group(members_interval_s=1_000).run(hung, (4,), until_s=BREAKS_S + 40).last) == "stuck"
+    group = Group(members_interval_s=1_000, reads_wanted_members=True)
+    assert verdict_of(group.run(hung, (4,), until_s=BREAKS_S + 40).last) == "stuck"
 
 
 def test_one_read_that_catches_a_rebalance_marks_nothing() -> None:
