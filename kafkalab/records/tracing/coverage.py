@@ -6,12 +6,13 @@ import time
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from typing import Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.metadata import PartitionMetadata, TopicMetadata
-from kafkalab.client.offsets import EARLIEST, LATEST, list_offsets
+from kafkalab.client.offsets import EARLIEST, LATEST, ListedOffset, list_offsets
 from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.reading.logs import NO_LEADER, Logs
@@ -20,7 +21,7 @@ from kafkalab.records.reading.recorded import RecordedLogs
 from kafkalab.records.reading.scan import FETCH_BYTES_MAX, FETCH_BYTES_MIN, HELD_BYTES, PartitionScan
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.filters import Filter
-from kafkalab.records.tracing.prefetch import OverBudget, PrefetchedLogs, Prefetcher, Wanted
+from kafkalab.records.tracing.prefetch import REQUESTS_AT_ONCE, OverBudget, PrefetchedLogs, Prefetcher, Wanted
 from kafkalab.records.tracing.scope import EVERYTHING, TraceScope
 
 SCHEMAS_TOPIC: Final = "_schemas"
@@ -182,8 +183,8 @@ class ClusterCoverage(Coverage):
         self._states = states
         self._silent_leaders = set()
         self.topic_count = len(topics)
-        ends = list_offsets(self._client, dict.fromkeys(states, LATEST), partial=True)
-        starts = list_offsets(self._client, dict.fromkeys(ends, EARLIEST), partial=True)
+        ends = self._list_offsets(states, LATEST)
+        starts = self._list_offsets(ends, EARLIEST)
         self.ranges = {key: range(start.offset, ends[key].offset) for key, start in sorted(starts.items())}
         self._failures = {key: NO_LEADER if state.leader < 0 else _NO_ANSWER for key, state in states.items() if key not in self.ranges}
         if self._scope.age_ms is not None:
@@ -219,8 +220,15 @@ class ClusterCoverage(Coverage):
 
     def _offsets_since(self, partitions: Iterable[TopicPartition], age_ms: int) -> dict[TopicPartition, int]:
         """Return the offset of each partition's first record that is at most this old, or else the partition's end."""
-        found = list_offsets(self._client, dict.fromkeys(partitions, self._began_ms - age_ms), partial=True)
+        found = self._list_offsets(partitions, self._began_ms - age_ms)
         return {key: self.ranges[key].stop if first.offset < 0 else first.offset for key, first in found.items()}
+
+    def _list_offsets(self, partitions: Iterable[TopicPartition], timestamp: int) -> dict[TopicPartition, ListedOffset]:
+        """Ask all leaders at the same time. A partition that fails is left out."""
+        by_leader = self._client.by_leader(list(partitions), partial=True)
+        with ThreadPoolExecutor(REQUESTS_AT_ONCE, "kafkalab-trace-offsets") as pool:
+            asked = [pool.submit(list_offsets, self._client, dict.fromkeys(led, timestamp), partial=True) for led in by_leader.values()]
+        return {key: found for response in asked for key, found in response.result().items()}
 
     def read(self, key: TopicPartition, offsets: range, wanted: Filter) -> Iterator[ListedRecord | None]:
         if key not in self.ranges or key in self._failures:
