@@ -196,7 +196,8 @@ class SidebarModel(QAbstractItemModel):
         self._sync_tree(self._root.children[TOPICS], topic_rows([topic for topic, _ in shown]))
         for topic, partitions in shown:
             item = self._by_link[topic.link]
-            if [child.face.key for child in item.children] != [partition.link for partition in partitions]:
+            # Without a filter, the number of partitions says which they are.
+            if self._filter or len(item.children) != len(partitions):
                 self._sync(item, [Face(partition.link, str(partition.topic_partition)) for partition in partitions])
             self._mark_partitions_stale(item)
 
