@@ -36,6 +36,7 @@ GROUPS = 100
 RECORDS = 50
 """The records in each partition before the app starts. Afterward, a tenth of the topics receive 10 per partition and second."""
 ROUND_TRIP_S = 0.05
+WARM_UP_S = 15
 NEEDLE = "ORD-needle"
 API_KEYS = 128
 
@@ -181,6 +182,7 @@ def main(seconds: int = 30) -> None:
         kafka.wait_ready()
         _fill(direct)
         with _process(_traffic, direct):
+            time.sleep(WARM_UP_S)
             use_program(Attachment(f"127.0.0.1:{next(iter(routes))}", is_read_only=True), Path(home), partial(_script, counts, seconds))
         kafka.kill()
 
