@@ -16,6 +16,8 @@ from kafkalab.ui.theme.tokens import DARK, LIGHT, Theme
 from tests.support.window import telemetry_samples as samples
 from tests.ui.features.map.shown import shown
 
+pytestmark = pytest.mark.integration
+
 
 def pixels(image: QImage, colour: str) -> int:
     wanted = QColor(colour).rgb()
@@ -32,7 +34,6 @@ def test_it_paints_in_every_size_and_theme(qtbot: QtBot, theme: Theme, size: tup
     assert pixels(image, theme.error) > 100, "gaps and the mark of the kill"
 
 
-@pytest.mark.integration
 def test_few_rows_are_roomy_and_many_are_dense_and_scroll(qtbot: QtBot) -> None:
     few, many = ClusterModel(), ClusterModel()
     samples.picture(few)
@@ -48,7 +49,6 @@ def test_few_rows_are_roomy_and_many_are_dense_and_scroll(qtbot: QtBot) -> None:
     assert view.regions.of(Link.of_partition("topic-9", 99)) is not None, "the selected row is in view"
 
 
-@pytest.mark.integration
 def test_partitions_that_lost_their_leader_come_first(qtbot: QtBot) -> None:
     model = ClusterModel()
     cluster = samples.big(model, partitions=200)
@@ -181,7 +181,6 @@ def test_the_quorum_has_its_row(qtbot: QtBot) -> None:
     assert "the quorum: no leader" in quorum and "the quorum: Controller 101 is the leader" in quorum
 
 
-@pytest.mark.integration
 def test_the_latest_trouble_is_scrolled_into_view(qtbot: QtBot) -> None:
     model = ClusterModel()
     cluster = samples.failover_story(model)
@@ -215,7 +214,6 @@ def test_rows_share_the_height_of_the_view(qtbot: QtBot) -> None:
     assert 14 * pitch > 0.85 * view._room()
 
 
-@pytest.mark.integration
 def test_a_quorum_without_a_leader_is_reported(qtbot: QtBot) -> None:
     model = ClusterModel()
     cluster = samples.running(model)

@@ -26,6 +26,8 @@ from tests.support.window import telemetry_samples as samples
 from tests.support.window.flow_samples import rough_width
 from tests.support.window.zookeeper_samples import SampleZooKeeperCluster
 
+pytestmark = pytest.mark.integration
+
 TOPICS = (samples.TopicSpec("orders", 3), samples.TopicSpec("notes", 1, 1), samples.TopicSpec("__consumer_offsets", 6, internal=True))
 ORDERS_0 = TopicPartition("orders", 0)
 

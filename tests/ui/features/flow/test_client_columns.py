@@ -29,6 +29,8 @@ from kafkalab.workload.status import DemoClient, WorkloadStatus
 from tests.support.window.card_places import places_in
 from tests.support.window.flow_samples import rough_width
 
+pytestmark = pytest.mark.integration
+
 TOPIC = "orders"
 PARTITIONS = range(3)
 FORM_HEIGHT = 140

@@ -24,6 +24,8 @@ from tests.support.window.flow_samples import rough_width
 from tests.support.window.log_samples import ORDERS, even_segments, quiet, tell_log
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
+pytestmark = pytest.mark.integration
+
 ROOMY = ViewState(1_210, 600)
 TIGHT = ViewState(1_050, 420)
 BESIDE_A_LESSON = ViewState(700, 420)

@@ -25,6 +25,8 @@ from kafkalab.ui.widgets.painting import text_width, two_lines
 from tests.support.window import telemetry_samples as samples
 from tests.ui.features.map.shown import shown
 
+pytestmark = pytest.mark.integration
+
 SIZES = [(927, 605), (770, 430), (1400, 780), (560, 420)]
 
 
@@ -87,7 +89,6 @@ def test_many_clients_do_not_overlap_brokers(size: tuple[int, int]) -> None:
         assert not any(rect.intersects(card.rect) for card in layout.cards)
 
 
-@pytest.mark.integration
 def test_in_a_low_view_clients_do_not_overlap_brokers() -> None:
     model = ClusterModel()
     samples.failover_story(model, after_kill_ms=4_000)
@@ -95,7 +96,6 @@ def test_in_a_low_view_clients_do_not_overlap_brokers() -> None:
     assert all(place.rect.top() >= card.rect.bottom() for place in layout.clients for card in layout.cards)
 
 
-@pytest.mark.integration
 def test_a_broker_that_opens_its_logs_shows_its_progress(qtbot: QtBot) -> None:
     model = ClusterModel()
     samples.failover_story(model)
@@ -135,7 +135,6 @@ def test_the_layout_has_the_sizes_of_the_design() -> None:
     assert [(rect.width(), rect.height()) for _, rect in chips] == [(52, 26)] * 3
 
 
-@pytest.mark.integration
 def test_replicas_become_small_chips_then_squares_then_counts() -> None:
     model = ClusterModel()
     samples.running(model)
@@ -413,7 +412,6 @@ def test_high_watermarks_redrawn_alone_look_like_those_of_a_whole_picture(qtbot:
         assert before != alone == view.grab().toImage()
 
 
-@pytest.mark.integration
 def test_each_frame_is_announced_and_reported(qtbot: QtBot) -> None:
     model = ClusterModel()
     samples.running(model)

@@ -12,6 +12,8 @@ from kafkalab.ui.model.listings.failover_outlook import Fencing, fencings, inter
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.zookeeper_samples import SampleZooKeeperCluster
 
+pytestmark = pytest.mark.integration
+
 TOPICS = (samples.TopicSpec("orders", 3), samples.TopicSpec("__consumer_offsets", 6, internal=True))
 
 

@@ -28,6 +28,8 @@ from kafkalab.engine.log.config import LogConfig
 from kafkalab.lab.plan.listeners import LISTENER_KEYS
 from kafkalab.lab.plan.settings import OWNED_KEYS
 
+pytestmark = pytest.mark.integration
+
 ENGINE = Path(kafkalab.engine.__file__).parent
 # These modules define settings, pass them on or change them at random, but do not use their values.
 NOT_READERS = ("common/config", "cluster", "simulation")
@@ -62,7 +64,6 @@ def broker_settings_read() -> frozenset[str]:
     )
 
 
-@pytest.mark.integration
 def test_each_broker_setting_is_used_or_marked_as_without_effect() -> None:
     read = broker_settings_read()
     swallowed = sorted(name for name in BROKER_CONFIGS if has_effect(name) and name not in read)
