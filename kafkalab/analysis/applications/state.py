@@ -247,7 +247,7 @@ class Progress:
     client: TrackedClient
     """The partition's latest reader. Until records have been delivered, it is the last client that asked for them."""
     session: GroupSession | None = None
-    """The group session in which the last records were received."""
+    """The group session in which the last records were received, or else the one in which they were first asked for."""
     position: int | None = None
     """The offset at which the last fetch response ended."""
     received: Received | None = None
@@ -380,7 +380,7 @@ class Reading:
 
     def progress(self, partition: int, client: TrackedClient) -> Progress:
         if partition not in self.partitions:
-            self.partitions[partition] = Progress(partition, client)
+            self.partitions[partition] = Progress(partition, client, client.latest_session(self.group))
         return self.partitions[partition]
 
 

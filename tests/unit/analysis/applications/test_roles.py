@@ -70,6 +70,23 @@ def test_consumers_that_were_closed_and_replaced_leave_no_lag(world):
     assert not world.findings
 
 
+def test_an_empty_partition_of_a_replaced_consumer_leaves_no_lag(world):
+    empty = Log(world, "orders", 1)
+    # The member joins and leaves between two reports of the group, so its assignment is never seen.
+    world.send_join()
+    empty.look_up_offset()
+    world.process()
+    world.leave()
+    world.run(1)
+    world.logs.remove(empty)
+    check_in_a_new_group(world, 2)
+    world.group_id = "test-3"
+    world.join()
+    assert world.run(20, world.process, empty.arrive) == ["ok"]
+    assert world.summary.is_certain
+    assert not world.findings
+
+
 def test_a_consumer_is_no_longer_stopped_once_it_has_been_replaced(world):
     check_in_a_new_group(world, 1)
     assert world.run(10, world.arrive)[-1] == "stopped"

@@ -66,6 +66,12 @@ class Log:
         fact = GroupOffset(now_ms, (1, 1, 0), self.place, world.client_id, world.group_id, self.committed, True, now_ms, **WHO)
         world.report(group_offsets=[fact])
 
+    def look_up_offset(self):
+        """Find that the group has no offset, and wait for records at the start of the partition."""
+        world, now_ms = self.world, self.world.cluster.now_ms
+        world.report(group_offsets=[GroupOffset(now_ms, (1, 1, 0), self.place, world.client_id, world.group_id, -1, False, now_ms, **WHO)])
+        world.report(given=[Given(now_ms, (1, 1, 0), self.place, world.client_id, 0, 0, 0, 0, now_ms, now_ms, **WHO)])
+
     def receive(self):
         self.arrive()
         self.fetch()
@@ -122,10 +128,13 @@ class World(Log):
             {lv.GroupKey(self.group_id): lv.GroupLevel(state=state, members=() if state == "Empty" else (member,), **details)}
         )
 
-    def join(self):
+    def send_join(self):
         protocols = [{"name": "range", "metadata": SUBSCRIPTION}]
         request = {**MEMBER, "group_id": self.group_id, "session_timeout": 10_000, "protocol_type": "consumer", "protocols": protocols}
         self.send(row_of((ApiKey.JOIN_GROUP, 3, request), {"member_id": "a", "protocol_name": "range"}))
+
+    def join(self):
+        self.send_join()
         self.group("Stable")
         if len(self.logs) > 1:
             self.run(1)
