@@ -31,9 +31,9 @@ def with_lost_records(trace: Trace, lost: Iterable[TracedRecord], limit: int) ->
 def with_activity(trace: Trace, levels: Mapping[LevelKey, Level], passages: Sequence[Passage] | None = None) -> Trace:
     """Return the trace with each record's writer and readers, in time order.
 
-    :param passages: what the ledger knows about each record.
+    :param passages: what the ledger knows about each record. Without a ledger, applications are unknown, and only groups are named.
     """
-    groups = _Groups(LevelView(levels))
+    groups = _Groups(LevelView(levels), names_applications=passages is not None)
     known = [Passage()] * len(trace.records) if passages is None else passages
     records = [groups.describe(record, passage) for record, passage in zip(trace.records, known, strict=True)]
     return trace._replace(records=tuple(with_failures(without_stale_failures(in_time_order(records)))))
@@ -42,8 +42,9 @@ def with_activity(trace: Trace, levels: Mapping[LevelKey, Level], passages: Sequ
 class _Groups:
     """The groups that read each topic, according to their coordinators."""
 
-    def __init__(self, view: LevelView) -> None:
+    def __init__(self, view: LevelView, *, names_applications: bool) -> None:
         self._view = view
+        self._names_applications = names_applications
         self._applications: defaultdict[str, dict[str, set[str]]] = defaultdict(dict)
         """The applications of the members, keyed by topic and group."""
         self._in_flight: dict[tuple[str, str, int], InFlightLevel] = {}
@@ -87,6 +88,8 @@ class _Groups:
             yield reader._replace(state=state, committed_ms=committed_ms, fetch_count=reader.fetch_count or int(bool(has_fetched)))
 
     def _application(self, topic: str, group: str, known: GroupPassage) -> str:
+        if not self._names_applications:
+            return ""
         members = self._applications[topic].get(group, set())
         return next(iter(members)) if len(members) == 1 and not known.has_fetched else known.application
 

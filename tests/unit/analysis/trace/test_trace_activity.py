@@ -18,7 +18,7 @@ from kafkalab.analysis.trace.wording import reader_words, trace_lines
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.ledger_reports import Given, WrittenRuns
-from kafkalab.engine.telemetry.levels import FindingsKey, GroupOffsetKey, GroupOffsetLevel
+from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel, GroupMemberLevel, GroupOffsetKey, GroupOffsetLevel
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, RangeInFlight, Setback
 from tests.unit.analysis.ledger.test_ledger import PLACE, Brokers
 
@@ -49,6 +49,15 @@ def test_a_record_is_fetched_and_then_committed(brokers: Brokers) -> None:
     assert states(brokers, 10, 19, 20) == ["fetched", "fetched", "not-fetched"]
     brokers.give(10, 20)
     assert traced(brokers, 10).readers == (TracedReader("app", "billing", "fetched", 3, None, 2),)
+
+
+def test_without_a_ledger_a_reader_is_named_by_its_group() -> None:
+    member = GroupMemberLevel(member_id="a", instance_id=None, client_id="rdkafka", client_host="", assignment=(("orders", 0),))
+    group = GroupLevel(
+        coordinator_id=1, state="Stable", generation=1, protocol_type="consumer", protocol="", leader_id="", members=(member,)
+    )
+    trace = with_activity(Trace(TraceSubject(), (TracedRecord("orders", 0, 3),)), {GroupKey("billing"): group})
+    assert [reader.name for reader in trace.records[0].readers] == ["billing"]
 
 
 def test_records_before_the_start_and_in_a_jump_are_skipped(brokers: Brokers) -> None:
