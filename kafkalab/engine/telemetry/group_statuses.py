@@ -57,6 +57,8 @@ class GroupStatus(ByFields):
     """When the problem's first sign was observed."""
     began_earlier: bool = False
     """Whether that was the first look at the group."""
+    is_restarting: bool = False
+    """Whether all of its members have been replaced more than once while the record has waited."""
     rewind: Rewind | None = None
 
     @property

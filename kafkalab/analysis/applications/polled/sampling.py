@@ -198,6 +198,7 @@ class Sampling:
         group.members_ms = self._sample.members_ms
         before = group.member_ids
         group.member_ids = frozenset(member.member_id for member in self._sample.level.members)
+        self._note_replacement()
         if not group.member_ids:
             group.unrest = None
         elif self._is_rebalancing or (before and before != group.member_ids):
@@ -207,6 +208,15 @@ class Sampling:
                 group.unrest.rebalances_seen += self._is_rebalancing and not self._is_disturbed
         elif group.unrest is not None and group.members_ms - group.unrest.last_ms >= SETTLED_MS:
             group.unrest = None
+
+    def _note_replacement(self) -> None:
+        group = self._group
+        if not group.member_ids:
+            return
+        if group.last_member_ids and group.last_member_ids.isdisjoint(group.member_ids) and not self._is_disturbed:
+            group.replaced_ms.append(group.last_members_ms)
+        group.last_member_ids = group.member_ids
+        group.last_members_ms = group.members_ms
 
     def _note_rewind(self) -> None:
         # A deposed coordinator can still respond with the offsets that it had.

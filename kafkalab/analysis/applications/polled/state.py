@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import math
+from collections import deque
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.pace import Pace, Rhythm, Wait
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind, WaitingRecord
+
+REPLACEMENTS_MIN: Final = 2
+"""A single replacement of a group's members is an ordinary restart."""
 
 
 class Position(NamedTuple):
@@ -118,6 +122,11 @@ class PolledGroup:
     member_ids: frozenset[str] = frozenset()
     members_ms: float = -math.inf
     """When its state and members were read."""
+    last_member_ids: frozenset[str] = frozenset()
+    last_members_ms: float = -math.inf
+    """When it last had members."""
+    replaced_ms: deque[float] = field(default_factory=lambda: deque(maxlen=REPLACEMENTS_MIN))
+    """The last times at which it had members that have all been replaced since."""
     commit_ms_min: float = 0.0
     has_caught_up: bool = False
     """Whether it has been seen at the very end of a partition. A group that commits one record too few never is."""

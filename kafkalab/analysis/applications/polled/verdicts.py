@@ -9,7 +9,7 @@ from typing import Final
 from kafkalab.analysis.applications.consumers import CONNECT_COMMIT_MS
 from kafkalab.analysis.applications.pace import LATE_MS_MIN, PATIENCE_FACTOR_MIN, TopicPace
 from kafkalab.analysis.applications.polled.sampling import waiting_records
-from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic
+from kafkalab.analysis.applications.polled.state import REPLACEMENTS_MIN, Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.stoppages import MAY_BE_COLLECTING, MAY_COME_BACK, SHUTDOWN_MS_MAX
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus, WaitingRecord
@@ -94,7 +94,9 @@ class _TopicJudge:
             return None
         returns = attendance.returns
         is_regular = returns.is_known
-        if attendance.away_ms < returns.patience_ms:
+        # A consumer that never joins, as in Flink, shows itself only when it commits.
+        patience_ms = returns.patience_ms if is_regular or self._group.last_member_ids else max(returns.patience_ms, WATCHED_MS)
+        if attendance.away_ms < patience_ms:
             is_suspect = attendance.was_steady or self._topic.has_leftovers
             return self._at(self._waiting, "stopped", MAY_COME_BACK) if is_suspect and not is_regular else None
         return self._at(self._waiting, "stopped", "" if attendance.was_steady or is_regular else MAY_COME_BACK)
@@ -186,6 +188,7 @@ class _TopicJudge:
             record=place.record or WaitingRecord(place.next_offset),
             seen_since_ms=place.since_ms,
             began_earlier=place.is_first,
+            is_restarting=sum(at_ms >= place.since_ms for at_ms in self._group.replaced_ms) >= REPLACEMENTS_MIN,
         )
 
     def _rank(self, place: Place) -> tuple[float, ...]:

@@ -13,6 +13,7 @@ from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGro
 from kafkalab.analysis.applications.polled.verdicts import judge_group, needs_members
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.group_statuses import GroupStatus
+from kafkalab.engine.telemetry.levels import GroupLevel
 
 STALE_MS: Final = 180_000
 """A judgment is no longer certain if its group has not been read for this long."""
@@ -45,6 +46,11 @@ class GroupWatch:
         else:
             self.wanted_members.pop(group_id, None)
         self._judge(group_id)
+
+    def has_other_members(self, group_id: str, level: GroupLevel) -> bool:
+        """Whether a group's members differ from those of its last sample."""
+        group = self._groups.get(group_id)
+        return group is not None and group.member_ids != {member.member_id for member in level.members}
 
     def wanted_positions(self) -> list[Position]:
         """Return the positions at which the next record should be read, those with the longest backlog first."""

@@ -209,6 +209,18 @@ def test_a_batch_job_is_never_an_alarm_and_is_not_doubted_once_it_has_come_back(
     assert {verdict_of(status) for second, status in group.statuses.items() if second > 700} == {"ok"}
 
 
+@pytest.mark.parametrize("intervals_s", [(4,), (18,)], ids=str)
+def test_a_consumer_that_never_joins_is_marked_only_once_its_commits_end(intervals_s: Sequence[int]) -> None:
+    def checkpointing(group: Group) -> None:
+        group.write(1)
+        if group.second % 60 == 30 and group.second < 600:
+            group.work(commit_s=1)
+
+    group = Group(member="").run(checkpointing, intervals_s, until_s=600)
+    assert group.verdicts == ["ok"]
+    assert group.run(checkpointing, intervals_s, until_s=900).last.status == "stopped"
+
+
 def test_a_job_that_has_left_since_its_members_were_read_is_not_stuck() -> None:
     def short_job(group: Group) -> None:
         group.write(1)
@@ -256,6 +268,21 @@ def test_a_stuck_partition_is_named_with_its_record_and_time(intervals_s: Sequen
     assert group.last.record is not None
     assert (group.last.partition, group.last.record.offset, group.last.other_partitions) == (1, group.committed[1], 0)
     assert 0 <= (group.last.since_ms - START_MS) / 1000 - BREAKS_S <= max(intervals_s)
+
+
+@pytest.mark.parametrize("intervals_s", [(4,), (18,)], ids=str)
+@pytest.mark.parametrize(
+    ("restarts_s", "is_restarting"),
+    [(range(BREAKS_S, 1_200, 11), True), ((BREAKS_S + 50,), False), (range(0, BREAKS_S - 90, 40), False)],
+    ids=["loop", "once", "earlier"],
+)
+def test_a_crash_loop_is_told_from_a_hang(restarts_s: Sequence[int], is_restarting: bool, intervals_s: Sequence[int]) -> None:
+    def restarting(group: Group) -> None:
+        hung(group)
+        if group.second in restarts_s:
+            group.member = f"a{group.second}"
+
+    assert Group().run(restarting, intervals_s, until_s=BREAKS_S + 200).last.is_restarting == is_restarting
 
 
 @every_interval
