@@ -35,6 +35,7 @@ class ContactMade(Event):
     gaps: tuple[tuple[str, str], ...]  # an (API, reason) pair for each kind of data that the cluster does not provide
     shown_read_ms: float = -1.0  # when the oldest data on the shown page was read; -1 if all data is as recent as this event
     topics_read: tuple[str, ...] | None = None  # the topics whose high watermarks were just read; None for all
+    topics_read_ms: float = -1.0  # when those high watermarks were read; -1 if at the time of this event
     sizes_read: tuple[int, ...] | None = None  # the brokers whose replica sizes were just read; None for all
 
 

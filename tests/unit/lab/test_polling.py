@@ -92,6 +92,21 @@ def test_what_is_not_shown_is_read_less_often_but_keeps_its_true_rate(attached: 
     assert attached.model.topics["topic-9"].partitions[0].records.rate == pytest.approx(RECORDS_PER_S, rel=0.1)
 
 
+def test_a_slow_first_round_does_not_inflate_the_first_rate(monkeypatch: pytest.MonkeyPatch) -> None:
+    attached = SyntheticAttachment()
+    send = attached.client.send
+
+    def send_slowly(node_id, api_key, body, **options):
+        if api_key is ApiKey.DESCRIBE_CONFIGS and not attached.rounds:
+            attached.client.now_s += 5
+        return send(node_id, api_key, body, **options)
+
+    monkeypatch.setattr(attached.client, "send", send_slowly)
+    while not attached.model.topics or not attached.model.topics["topic-9"].partitions[0].records.rate:
+        attached.run(0.5)
+    assert attached.model.topics["topic-9"].partitions[0].records.rate == pytest.approx(RECORDS_PER_S, rel=0.1)
+
+
 def test_a_changed_group_state_is_noticed_in_the_background(attached: SyntheticAttachment) -> None:
     attached.run(100)
     attached.client.states["group-2"] = "Empty"

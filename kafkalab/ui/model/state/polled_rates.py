@@ -42,7 +42,7 @@ class PolledRates:
 
     def note_round(self, contact: ContactMade) -> None:
         """Record what a round of polling has read."""
-        self._topics.note(contact.topics_read, contact.at_ms)
+        self._topics.note(contact.topics_read, contact.at_ms if contact.topics_read_ms < 0 else contact.topics_read_ms)
         self._brokers.note(contact.sizes_read, contact.at_ms)
         self._has_news = True
 
