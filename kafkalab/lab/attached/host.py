@@ -72,7 +72,14 @@ class AttachedCluster(ClientCommands):
         self._event_log = EventLog(Voice(cluster=address))
         hub.on_event = self._event_log.write
         self._statuses = StatusKeeper(hub)
-        self._poller = Poller(address, hub, security, on_round=self._statuses.take_round, wanted_members=self._statuses.wanted_members)
+        self._poller = Poller(
+            address,
+            hub,
+            security,
+            on_round=self._statuses.take_round,
+            wanted_members=self._statuses.wanted_members,
+            other_gaps=self._statuses.gaps,
+        )
         self._statuses.start(self._poller.client, lambda: self._poller.is_attended)
         self._poller.start()
 

@@ -11,7 +11,7 @@ import logging
 import math
 import threading
 import time
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import Executor, ThreadPoolExecutor
 from typing import Final, NamedTuple
 
@@ -72,6 +72,7 @@ class Poller:
 
     :param on_round: called on the poller's thread after each round's gauges are published.
     :param wanted_members: called after ``on_round``. It returns the groups whose members should be read soon.
+    :param other_gaps: returns the error of each kind of request that the cluster has rejected outside of polling.
     """
 
     def __init__(
@@ -82,6 +83,7 @@ class Poller:
         *,
         on_round: Callable[[Round], None] = lambda _: None,
         wanted_members: Callable[[], Collection[str]] = tuple,
+        other_gaps: Callable[[], Mapping[str, str]] = dict,
         clocks: Clocks = REAL_CLOCKS,
         client: KafkaClient | None = None,
         executor: Executor | None = None,
@@ -92,6 +94,7 @@ class Poller:
         """The requests of the app's other clients, which take the place of background jobs."""
         self.is_attended = True
         self._wanted_members = wanted_members
+        self._other_gaps = other_gaps
         self._clocks = clocks
         self._state = PolledState(hub, on_round, self.client.pause)
         self._schedule = Schedule()
@@ -209,7 +212,7 @@ class Poller:
             has_new_jobs |= any(map(self._schedule.is_new, jobs))
             self._start(self._foreground, jobs, PATIENCE_S)
             worker_cpu_s += self._collect(self._foreground)
-        self._state.publish(focus, self._now_ms())
+        self._state.publish(focus, self._now_ms(), self._other_gaps())
         self._state.doubt_members(self._wanted_members())
         # First runs include one-time costs, such as compiling the protocol's codecs.
         cpu_s = 0.0 if has_new_jobs else worker_cpu_s + self._clocks.thread_cpu() - began_cpu_s

@@ -120,8 +120,8 @@ class PolledState:
         """Make reading these groups' members more urgent."""
         self._groups.doubt_members(group_ids)
 
-    def publish(self, focus: Focus, at_ms: float) -> None:
-        """Publish the changes, and the age of the data in ``focus``."""
+    def publish(self, focus: Focus, at_ms: float, other_gaps: Mapping[str, str]) -> None:
+        """Publish the changes, and the age of the data in ``focus``. ``other_gaps`` are the rejected requests that no reading sent."""
         assert self.metadata is not None
         current = {job.key for reading in self.readings for job in reading.jobs()}
         self._results = {key: results for key, results in self._results.items() if key in current}
@@ -132,9 +132,10 @@ class PolledState:
             at_ms=at_ms,
             node_id=-1,
             cluster_id=self.metadata.cluster_id or "",
-            gaps=tuple(sorted(gaps.items())),
+            gaps=tuple(sorted({**gaps, **other_gaps}.items())),
             shown_read_ms=min([self._metadata_ms, *shown_ms]),
             topics_read=tuple(sorted(topics)) if len(topics) < min(len(self.metadata.topics), TOPICS_NAMED_MAX) else None,
+            topics_read_ms=max(self._replicas.watermarks_read.values(), default=-1.0),
             sizes_read=tuple(sorted(self._replicas.sizes_read)),
         )
         self._report([*self._sightings.update(self.metadata, self._failures, self._quorum.levels, at_ms), contact], at_ms)

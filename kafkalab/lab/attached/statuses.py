@@ -15,6 +15,7 @@ from kafkalab.analysis.applications.polled.state import Position
 from kafkalab.analysis.applications.polled.watch import GroupWatch
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -26,7 +27,7 @@ from kafkalab.lab.attached.waiting_records import RecordFinder
 _log = logging.getLogger(__name__)
 
 SAMPLE_MS_MIN: Final = 4_000
-"""The shortest time between two samples of a group. Closer ones cost CPU time and add no evidence."""
+"""The shortest time between two samples of a group with the same members. Closer ones cost CPU time and add no evidence."""
 SILENCE_MS: Final = 30_000
 """The cluster counts as disturbed if nothing could be read for this long."""
 FETCH_INTERVAL_S: Final = 5.0
@@ -54,6 +55,7 @@ class StatusKeeper:
         self._asked: dict[int, int] = {}
         """The number of the last Fetch request that went to each broker."""
         self._fetches = 0
+        self._unreadable_topics: set[str] = set()
 
     def start(self, client: KafkaClient, is_attended: Callable[[], bool]) -> None:
         self._thread = threading.Thread(target=self._run, args=(client, is_attended), name="kafkalab-waiting-records", daemon=True)
@@ -71,7 +73,7 @@ class StatusKeeper:
             self._follow_cluster(polled)
             members_read_ms = {**self._members_read_ms, **polled.members_read}
             self._members_read_ms = {name: at_ms for name, at_ms in members_read_ms.items() if GroupKey(name) in polled.levels}
-            due = {name: at_ms for name, at_ms in polled.groups_read.items() if abs(at_ms - self._sampled_ms.get(name, 0)) >= SAMPLE_MS_MIN}
+            due = {name: at_ms for name, at_ms in polled.groups_read.items() if self._is_due(name, at_ms, view)}
             for name, topics in self._topic_samples(view, due).items():
                 level = view.get(GroupKey(name))
                 # A share group's start offset is stored lazily, so it does not show the group's progress.
@@ -87,10 +89,22 @@ class StatusKeeper:
             }
         self._has_news.set()
 
+    def _is_due(self, name: str, at_ms: float, view: LevelView) -> bool:
+        if abs(at_ms - self._sampled_ms.get(name, 0)) >= SAMPLE_MS_MIN:
+            return True
+        # A consumer that keeps crashing may be there only between two regular samples.
+        level = view.get(GroupKey(name))
+        return level is not None and self._watch.has_other_members(name, level)
+
     def wanted_members(self) -> list[str]:
         """Return the groups whose members should be read soon, because a verdict depends on them."""
         with self._lock:
             return [name for name, read_ms in self._watch.wanted_members.items() if self._members_read_ms.get(name) == read_ms]
+
+    def gaps(self) -> dict[str, str]:
+        """Return the error with which the cluster refuses to return some waiting records, keyed by API name."""
+        with self._lock:
+            return {"Fetch": Errors.TOPIC_AUTHORIZATION_FAILED.name} if self._unreadable_topics else {}
 
     def fetch_once(self, finder: RecordFinder) -> bool:
         """Send one Fetch request, to the broker that has waited longest for its turn. Return False if no record is wanted."""
@@ -105,6 +119,8 @@ class StatusKeeper:
         finder.keep_only(wanted)
         lookups = finder.look_up(leader, positions)
         with self._lock:
+            self._unreadable_topics -= {position.topic for position in lookups}
+            self._unreadable_topics |= {position.topic for position, lookup in lookups.items() if lookup.is_denied}
             self._watch.take_lookups(lookups)
             self._publish()
         return True

@@ -7,6 +7,7 @@ from typing import Final
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.entities import Group
 
 LIVE_AGE_MAX_MS: Final = 4_000
 _DATA_OF_API: Final = {
@@ -14,6 +15,7 @@ _DATA_OF_API: Final = {
     "OffsetFetch": translatable("Committed offsets"),
     "DescribeShareGroupOffsets": translatable("Committed offsets"),
     "ListOffsets": translatable("End offsets and lag"),
+    "Fetch": translatable("Records and first statuses"),
     "DescribeLogDirs": translatable("Sizes on disk"),
     "DescribeConfigs": translatable("Topic configs"),
     "DescribeQuorum": translatable("Controllers"),
@@ -28,6 +30,27 @@ def stale_age_ms(cluster: ClusterModel) -> float | None:
     if isinstance(cluster, AttachedModel) and cluster.data_age_ms > LIVE_AGE_MAX_MS:
         return cluster.data_age_ms
     return None
+
+
+def known_until_ms(cluster: ClusterModel) -> float:
+    """Return the current time, or the time of the last contact while an attached cluster is unreachable."""
+    if isinstance(cluster, AttachedModel) and cluster.loss is not None and cluster.contact is not None:
+        return cluster.contact.at_ms
+    return cluster.now_ms
+
+
+def why_no_topics(cluster: ClusterModel) -> str:
+    """Explain an empty list of topics. Kafka leaves out the topics that a user may not describe, without an error."""
+    if cluster.attachment is None:
+        return tr("There are no topics yet.")
+    return tr("There are no topics, or this user may not describe them.")
+
+
+def hidden_topics(cluster: ClusterModel, group: Group) -> list[str]:
+    """Return the topics that are assigned to a group's members, but that an attached cluster does not list."""
+    if cluster.attachment is None:
+        return []
+    return sorted(group.assigned_topics - cluster.topics.keys())
 
 
 def missing_data(cluster: ClusterModel) -> list[str]:

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.analysis.ranking import Rank
+from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.features.clients.partitions import read_rows
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application, ShownStatus
-from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.listings.lags import Lag, application_lag
 from kafkalab.ui.model.ranking.entry import Entry
@@ -20,7 +20,7 @@ from kafkalab.ui.model.state.groups import has_offsets, offset_lag_words
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Diagnosis, Heading, combine_diagnoses
 from kafkalab.ui.shell.services.applications import shown_application
-from kafkalab.ui.theme.formats import format_ago, format_count, join_names
+from kafkalab.ui.theme.formats import format_ago, join_names
 
 _GROUP_TABS: Final = ("offsets", "rebalances")
 """On these tabs, the header describes the group instead of the client library."""
@@ -51,7 +51,7 @@ def application_heading(context: WindowContext) -> Heading:
         if group is None:
             return Heading(tr("Application"))
         lag_words = offset_lag_words(group.lag) if has_offsets(group) else ""
-        return Heading(group.group_id, [lag_words, context.services.group_line(group)], _empty_group_note(cluster, group))
+        return Heading(group.group_id, [lag_words, context.services.group_line(group)], group_note(cluster, group))
     running, lag = len(application.instances), application_lag(cluster, application)
     if context.stage.tab.key == "offsets" and group is not None and has_offsets(group):
         # This is the total of the tab's table. The application's lag is sampled at other times.
@@ -69,7 +69,7 @@ def application_heading(context: WindowContext) -> Heading:
     entries = context.findings.about([application.link] if group is None else [application.link, group.link])
     note = None
     if not any(entry.rank is not Rank.ADVICE for entry in entries):
-        of_group = _empty_group_note(cluster, group) if group is not None and link == group.link else None
+        of_group = group_note(cluster, group) if group is not None and link == group.link else None
         note = combine_diagnoses(_status_note(application), of_group, _error_note(cluster, application, entries))
     return Heading(application.label, facts, note, entries)
 
@@ -98,29 +98,3 @@ def _error_note(cluster: ClusterModel, application: Application, entries: Sequen
     if error is None or any(finding.error == error.label for entry in entries for finding in entry.findings):
         return None
     return Diagnosis(error.headline, error.cause, error.actions, Tone.MUTED)
-
-
-def _empty_group_note(cluster: ClusterModel, group: Group) -> Diagnosis | None:
-    """Describe an empty group. Partitions that have no committed offset are listed separately, because they are not included in the group's
-    lag.
-    """
-    if group.members:
-        return None
-    topics = (cluster.topics[name] for name in {tp.topic for tp in group.partitions} if name in cluster.topics)
-    unread = [
-        partition
-        for topic in topics
-        for partition in topic.partitions.values()
-        if partition.high_watermark > partition.log_start_offset
-        and ((place := group.partitions.get(partition.topic_partition)) is None or place.committed < 0)
-    ]
-    if not group.lag and not unread:
-        return None
-    name, cause = group.group_id, ""
-    headline = tr("{group} has no members, and its offset lag is {lag}.").format(group=name, lag=format_count(group.lag))
-    if unread and not group.is_share_type:
-        cause = tr(
-            "The offset lag excludes partitions with no committed offset ({partitions}). For those partitions, auto.offset.reset "
-            "determines where consumers start reading."
-        ).format(partitions=join_names(sorted(str(partition.topic_partition) for partition in unread)))
-    return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED)

@@ -22,6 +22,7 @@ from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
+from kafkalab.ui.model.freshness import hidden_topics
 from kafkalab.ui.model.listings.curves import Measure, application_steps, group_steps, steps_of
 from kafkalab.ui.model.state.groups import has_offsets, lag_samples
 from kafkalab.ui.shell.changes.parts import PlainTable
@@ -239,7 +240,9 @@ class SummaryPage(RosterPage):
             records = trn("{n} record", "{n} records", group.lag)
             title, current = tr("Offset lag"), f"{records} · {group.lag_time_words}" if group.lag else records
         else:
-            curves, title, current = [], tr("Offset lag"), tr("no committed offsets")
+            curves = []
+            title = tr("Offset lag")
+            current = tr("unknown") if group is not None and hidden_topics(self._context.cluster, group) else tr("no committed offsets")
         self.lag.show_plot(title, current, Plot(curves, now_ms, markers, self._tone))
 
     def _show_writes(self, application: Application, markers: Sequence[tuple[float, str]]) -> None:

@@ -12,6 +12,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HEALTH_SIGNS, HealthLevel, NodeState, Tone
 from kafkalab.ui.model.diagnoses.notice import REPLAY_ELECTION, NoticeAction
 from kafkalab.ui.model.diagnoses.trouble import could_lead, is_below_min_isr
+from kafkalab.ui.model.freshness import why_no_topics
 from kafkalab.ui.model.listings.failover_outlook import (
     RECENT_MS,
     Fencing,
@@ -282,7 +283,7 @@ def broker_back(subject: Subject) -> Caption | None:
 def healthy(subject: Subject) -> Caption:
     """Say what the displayed topics can survive."""
     if not subject.partitions:
-        return Caption(CaptionKind.HEALTHY, tr("There are no topics yet."))
+        return Caption(CaptionKind.HEALTHY, why_no_topics(subject.cluster))
     if subject.troubled:
         text = tr("Not every replica of {partitions} is in sync.").format(partitions=subject.name_of(subject.troubled))
         return Caption(CaptionKind.CATCHING_UP, text, Tone.WARN)

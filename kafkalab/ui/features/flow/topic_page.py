@@ -24,7 +24,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.shell.services.requests import Picked, show_requests
 from kafkalab.ui.shell.services.trace import TraceMenu
-from kafkalab.ui.theme.formats import format_count, format_record_rate, short_name
+from kafkalab.ui.theme.formats import format_count, format_offset, format_record_rate, short_name
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.widgets.basic import release_focus
 from kafkalab.ui.widgets.boxes import vbox
@@ -108,7 +108,7 @@ class TopicPage(QWidget):
         # The lessons that come before replication do not use its terms.
         hides_replication = playground.limit is not None and topic.replication_factor == 1
         line.show_parts(factor=not hides_replication, legend="plain" not in (playground.limit or ()))
-        minimum = f"min.insync.replicas {topic.min_insync_replicas}"
+        minimum = f"min.insync.replicas {format_offset(topic.min_insync_replicas)}"
         line.factor.setToolTip(visible_lines(minimum))
         facts = []
         if len(topic.partitions) > PARTITIONS_MAX:

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.records.reading.shown import Detail
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.freshness import why_no_topics
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from kafkalab.ui.shell.services.records import show_records, visible_page
@@ -51,7 +52,7 @@ def install(context: WindowContext) -> None:
             on=TOPIC_KINDS,
             shortcut="Ctrl+R",
             tip=tr("Browse and search the records in the topic"),
-            why_not=lambda: "" if context.cluster.topics else tr("There are no topics yet."),
+            why_not=lambda: "" if context.cluster.topics else why_no_topics(context.cluster),
         ),
         Action(
             "records.reload",

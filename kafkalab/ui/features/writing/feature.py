@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.attachment import why_read_only
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.freshness import why_no_topics
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.services.records import focus_of
 from kafkalab.ui.widgets.actions import Action
@@ -49,7 +50,7 @@ def install(context: WindowContext) -> None:
         return why_not_write() if record.is_data and record.key is not None else tr("The record has no key.")
 
     def why_not_export() -> str:
-        return "" if context.cluster.topics else tr("There are no topics yet.")
+        return "" if context.cluster.topics else why_no_topics(context.cluster)
 
     def is_importable(path: Path) -> bool:
         return path.suffix.lower() in _DROPPED_SUFFIXES and path.name != "cluster.json"

@@ -507,6 +507,10 @@ class Group:
     status: GroupStatus | None = None  # the judgment from its offsets; only on an attached cluster
 
     @property
+    def assigned_topics(self) -> set[str]:
+        return {topic for member in self.members for topic, _ in member.assignment}
+
+    @property
     def is_rebalancing(self) -> bool:
         """Whether the group is rebalancing: members are joining or partitions are being reassigned."""
         return self.state in REBALANCING and not self.awaits_static_member

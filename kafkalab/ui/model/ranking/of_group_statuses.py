@@ -12,6 +12,7 @@ from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
+from kafkalab.ui.model.freshness import known_until_ms
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
 from kafkalab.ui.model.state.group_statuses import problem_sign, rank_of
 from kafkalab.ui.theme.formats import format_clock_second, format_offset, format_span
@@ -25,7 +26,7 @@ _CERTAIN: Final = {
 }
 _UNCERTAIN: Final = {
     "stuck": translatable("{group} may be stuck at offset {offset} of {partition}."),
-    "stopped": translatable("{group} has no consumer for {topic}, and records are waiting from offset {offset} of {partition}."),
+    "stopped": translatable("{group} has no member for {topic}, and records are waiting from offset {offset} of {partition}."),
     "rebalancing": translatable("{group} keeps rebalancing."),
     "falling-behind": translatable("{group} may be falling behind on {topic}."),
     "abandoned": _CERTAIN["abandoned"],
@@ -58,7 +59,7 @@ def resolved_statuses(cluster: ClusterModel) -> Iterator[Resolved]:
 def _status_entry(cluster: ClusterModel, group: Group, status: GroupStatus, rank: Rank) -> Entry:
     sign = problem_sign(status)
     oddity = "" if status.record is None else tr_message(status.record.oddity)
-    sentences = (oddity, *_evidence(status, cluster.now_ms), tr_message(status.doubt))
+    sentences = (oddity, *_evidence(status, known_until_ms(cluster)), tr_message(status.doubt))
     return Entry(
         key=(group.link, "status"),
         rank=rank,
@@ -98,6 +99,8 @@ def _evidence(status: GroupStatus, now_ms: float) -> Iterator[str]:
         yield tr("It commits offsets, but its oldest waiting record was old at {time}, and its lag has not shrunk.").format(time=seen)
     elif status.status == "abandoned":
         yield tr("It has no members, and the records after its offsets in {topic} are old or deleted.").format(topic=status.topic)
+    if status.is_restarting:
+        yield tr("Its members keep being replaced, so they may be crashing or timing out on this record.")
 
 
 def _waiting_offset(group: Group, status: GroupStatus) -> int | None:

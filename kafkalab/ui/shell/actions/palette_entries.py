@@ -16,6 +16,7 @@ from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.core.client_names import full_client_name
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import NODE_SIGNS
+from kafkalab.ui.model.freshness import why_no_topics
 from kafkalab.ui.shell.actions.palette_targets import asked_kinds, item_in_view, needs_item, targets_of
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.records import search_records
@@ -101,7 +102,7 @@ def _why_no_items(context: WindowContext, action: Action) -> str:
         return ""
     if LinkKind.GROUP in action.on:
         return "" if context.cluster.groups else tr("There are no groups yet.")
-    return "" if context.cluster.topics else tr("There are no topics yet.")
+    return "" if context.cluster.topics else why_no_topics(context.cluster)
 
 
 def _name_of(context: WindowContext, link: Link, action: Action) -> str:

@@ -14,8 +14,9 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.lab.attached.rounds import Round
-from kafkalab.lab.attached.statuses import StatusKeeper
+from kafkalab.lab.attached.statuses import SAMPLE_MS_MIN, StatusKeeper
 from kafkalab.lab.attached.waiting_records import RecordFinder
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
@@ -23,6 +24,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HealthLevel
 from kafkalab.ui.model.diagnoses.health import Health
 from kafkalab.ui.model.ranking.health import shown_health
+from kafkalab.ui.model.ranking.of_group_statuses import status_entries
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 
 START_MS = 1_700_000_000_000
@@ -39,6 +41,8 @@ class Attached:
 
     def __init__(self, data: bytes, aborted_from: int | None = None, error: int = 0) -> None:
         self.committed = 3
+        self.member_id = "a"
+        self.interval_ms = 10_000
         self.requests: list[Any] = []
         self.model = AttachedModel(Attachment("kafka:9092"))
         self.findings = RankedList(self.model)
@@ -49,7 +53,7 @@ class Attached:
         self._now_ms = START_MS
         self._hub = TelemetryHub()
         self._reader = self._hub.open_reader()
-        self._keeper = StatusKeeper(self._hub)
+        self.keeper = StatusKeeper(self._hub)
         self._finder = RecordFinder(cast(KafkaClient, self))
 
     def send(self, node_id: int, api_key: Any, body: Any, *, version_max: int) -> Any:
@@ -57,7 +61,7 @@ class Attached:
         return SimpleNamespace(responses=[SimpleNamespace(topic="orders", partitions=[self._result])])
 
     def poll(self, rounds: int = 1, *, is_read: bool = True) -> Attached:
-        member = lv.GroupMemberLevel(member_id="a", instance_id=None, client_id="c", client_host="", assignment=(("orders", 0),))
+        member = lv.GroupMemberLevel(member_id=self.member_id, instance_id=None, client_id="c", client_host="", assignment=(("orders", 0),))
         levels: dict[lv.LevelKey, lv.Level] = {
             lv.TopicKey("orders"): lv.TopicLevel(
                 topic_id="x", partitions=1, replication_factor=1, internal=False, min_insync_replicas=1, order=0
@@ -65,7 +69,13 @@ class Attached:
             lv.PartitionKey("orders", 0): lv.PartitionLevel(1, 0, 0, (1,), (1,)),
             lv.ReplicaKey(1, "orders", 0): lv.ReplicaLevel(True, 0, 0, 10, 10, 0, 1),
             lv.GroupKey("billing"): lv.GroupLevel(
-                coordinator_id=1, state="Stable", generation=-1, protocol_type="consumer", protocol="", leader_id="", members=(member,)
+                coordinator_id=1,
+                state="Stable",
+                generation=-1,
+                protocol_type="consumer",
+                protocol="",
+                leader_id="",
+                members=(member,) if self.member_id else (),
             ),
             lv.GroupOffsetKey("billing", "orders", 0): lv.GroupOffsetLevel(
                 offset=self.committed, leader_epoch=0, metadata="", commit_ms=-1
@@ -74,10 +84,10 @@ class Attached:
         for _ in range(rounds):
             self._hub.take_in((), levels, 0)
             read = {"billing": self._now_ms} if is_read else {}
-            self._keeper.take_round(Round(self._now_ms, ClusterMetadata("id", 1, {}, {}), levels, read, read, {}))
-            self._keeper.fetch_once(self._finder)
+            self.keeper.take_round(Round(self._now_ms, ClusterMetadata("id", 1, {}, {}), levels, read, read, {}))
+            self.keeper.fetch_once(self._finder)
             self.model.apply(*self._reader.drain(), self._now_ms)
-            self._now_ms += 10_000
+            self._now_ms += self.interval_ms
         self.model.health = Health(HealthLevel.HEALTHY, "Healthy")
         return self
 
@@ -99,6 +109,17 @@ def test_a_stuck_group_is_marked_and_leads_to_its_record_with_one_fetch() -> Non
 
 def test_rounds_that_did_not_read_the_group_are_no_evidence() -> None:
     assert Attached(batch(range(10))).poll().poll(17, is_read=False).ranks == [Rank.UNCERTAIN]
+
+
+def test_a_crash_loop_is_seen_although_each_member_is_gone_by_the_next_regular_sample() -> None:
+    attached = Attached(batch(range(10)))
+    attached.interval_ms = SAMPLE_MS_MIN / 2
+    for number in range(4):
+        attached.member_id = ""
+        attached.poll()
+        attached.member_id = f"member-{number}"
+        attached.poll()
+    assert attached.model.groups["billing"].status.is_restarting
 
 
 def test_a_group_that_recovers_is_listed_as_resolved() -> None:
@@ -132,3 +153,13 @@ def test_a_topic_that_may_not_be_read_is_tried_once_and_stays_uncertain() -> Non
     attached = Attached(b"", error=Errors.TOPIC_AUTHORIZATION_FAILED).poll(30)
     assert attached.ranks == [Rank.UNCERTAIN]
     assert attached.requests == [ApiKey.FETCH]
+    assert attached.keeper.gaps() == {"Fetch": "TOPIC_AUTHORIZATION_FAILED"}
+
+
+def test_a_wait_stops_growing_while_the_cluster_is_unreachable() -> None:
+    attached = Attached(batch(range(10))).poll(20)
+    model = attached.model
+    model.apply([ContactMade(at_ms=model.now_ms, node_id=-1, cluster_id="id", gaps=())], {}, 0, model.now_ms)
+    (before,) = status_entries(model)
+    model.apply([ContactLost(at_ms=model.now_ms + 1_000, node_id=-1, cause="refused")], {}, 0, model.now_ms + 600_000)
+    assert status_entries(model) == [before]
