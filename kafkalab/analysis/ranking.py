@@ -62,6 +62,10 @@ class Problem(NamedTuple):
     """The best explanation comes first."""
 
     @property
+    def is_exit(self) -> bool:
+        return self.state in ("crashed", "vanished")
+
+    @property
     def key(self) -> tuple[str, str]:
         """A key that stays the same while the problem lasts."""
         return self.application, "" if self.state else _cause_of(self.findings[0])

@@ -221,6 +221,14 @@ def test_a_crash_loop_is_one_entry_and_is_not_also_resolved(model, findings):
     assert not findings.resolved()
 
 
+def test_a_slow_consumer_that_crashes_has_crashed_since_its_exit(model, cluster, findings):
+    tell(model, "falling-behind")
+    cluster.run(model, 2_000)
+    exited_ms = model.now_ms
+    tell(model, "exited", BAD_RECORD)
+    assert [entry.since_ms for entry in findings.entries] == [exited_ms]
+
+
 def test_a_crash_is_resolved_although_the_restarted_consumer_has_yet_to_prove_itself(model, findings):
     tell(model, "exited", BAD_RECORD)
     tell(model, "ok", is_certain=False)

@@ -73,13 +73,12 @@ def _entry(cluster: ClusterModel, problem: Problem) -> Entry:
     if application is not None and problem.state is not None:
         label = _state_label(application, problem)
         observation = _state_observation(application, problem)
-        has_ended = problem.state in ("crashed", "vanished")
-        if finding is None or (has_ended and finding.kind in _SEQUELS_OF_EXIT):
+        if finding is None or (problem.is_exit and finding.kind in _SEQUELS_OF_EXIT):
             texts = [observation]
-            cause = tr("Check its log, and start it again.") if has_ended else ""
+            cause = tr("Check its log, and start it again.") if problem.is_exit else ""
         elif problem.rank is Rank.UNCERTAIN and not application.shown_status().is_certain:
             texts[0] = observation
-        if has_ended:
+        if problem.is_exit:
             events = application.runs
     pages = {Link.place(SCHEMAS)} if finding is not None and finding.kind in _SCHEMA_KINDS else set()
     pages |= {Link.group(each.group) for each in problem.findings if each.group}

@@ -51,6 +51,8 @@ class StateEpisode:
     reason: str
     worst_ms: float
     until_ms: float = 0.0
+    exited_ms: float = 0.0
+    """When the application first exited, if it had another problem before."""
     told: set[tuple[str, ...]] = field(default_factory=set)
     """The keys of the findings that have explained it."""
 
@@ -67,7 +69,9 @@ class Episodes:
         if problem.state is None:
             return min(finding.first_ms for finding in problem.findings)
         episode = self._states.get(problem.application)
-        return 0.0 if episode is None else episode.since_ms
+        if episode is None:
+            return 0.0
+        return episode.exited_ms if problem.is_exit and episode.exited_ms else episode.since_ms
 
     def follow_states(self, problems: Iterable[Problem], applications: Mapping[str, Application], now_ms: float) -> None:
         before = self._states
@@ -83,6 +87,8 @@ class Episodes:
                 # The problem has ended, and a doubt about the recovery is a new one.
                 before[problem.application] = episode
                 episode = None
+            if episode is not None and problem.is_exit and not episode.problem.is_exit:
+                episode.exited_ms = episode.exited_ms or summary.ended_ms or now_ms
             if episode is None:
                 starts_ms = [summary.ended_ms or now_ms, *(finding.first_ms for finding in problem.findings)]
                 episode = StateEpisode(min(starts_ms), problem, summary.status_reason, now_ms)
