@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Final
 
 MOVED_PAGES: Final[Mapping[str, str]] = {
+    "audit.md": "audit-faults-and-verdicts.md",
     "clients.md": "applications.md",
     "connect.md": "kafka-connect.md",
     "connecting.md": "connect-a-client.md",
@@ -15,18 +16,30 @@ MOVED_PAGES: Final[Mapping[str, str]] = {
     "docker-compose.md": "replace-kafka-in-docker-compose.md",
     "faults.md": "commands-and-faults.md",
     "files.md": "data-directories.md",
+    "languages.md": "app.md#languages",
     "log.md": "logging.md",
     "log-picture.md": "log-view.md",
     "programs.md": "built-in-clients.md",
     "python.md": "python-api.md",
+    "schema-registry.md": "schema-registry-api.md",
     "schemas.md": "formats-and-schemas.md",
     "security.md": "secure-a-cluster.md",
     "serve.md": "run-a-headless-cluster.md",
     "settings.md": "configuration.md",
+    "stability.md": "compatibility.md#later-kafkalab-releases",
     "streams.md": "kafka-streams.md",
     "testing.md": "test-with-pytest.md",
     "tools.md": "kafka-tools.md",
+    "traces.md": "trace-a-record.md#from-a-terminal-or-a-test",
     "window.md": "app.md",
     "writing.md": "writing-records.md",
     "zookeeper.md": "zookeeper-mode.md",
 }
+"""A page that became part of another names its section there."""
+
+
+def current_place(link: str) -> tuple[str, str]:
+    """Return the page and the section that a link such as ``window.md#failover`` leads to."""
+    name, _, section = link.partition("#")
+    page, _, first_section = MOVED_PAGES.get(name, name).partition("#")
+    return page, section or first_section

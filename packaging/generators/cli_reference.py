@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
+from itertools import chain
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import typer.main
 
@@ -18,6 +20,11 @@ INTRODUCTION: Final = """# CLI
 
 This page is generated from the output of `kafkalab COMMAND --help`. Without a command, `kafkalab` opens the app.
 `kafkalab --version` prints the version. For `kafka-topics.sh` and the other scripts, see [Kafka's tools](kafka-tools.md)."""
+
+
+class Option(NamedTuple):
+    name: str
+    row: str
 
 
 def _markdown(help_text: str) -> str:
@@ -50,8 +57,22 @@ def _row(parameter: Any) -> str:
     return f"| `{usage}` | {description} |"
 
 
-def _table(rows: list[str]) -> str:
-    return "\n".join(["| Option | Description |", "|---|---|", *rows])
+def _options(command: Any) -> list[Option]:
+    return [Option(parameter.opts[0], _row(parameter)) for parameter in command.params if not parameter.hidden]
+
+
+def _table(options: list[Option]) -> str:
+    return "\n".join(["| Option | Description |", "|---|---|", *(option.row for option in options)])
+
+
+def _usage(name: str, command: Any) -> str:
+    words = ["kafkalab", name]
+    if name in CLUSTER_COMMANDS:
+        words.append("[CLUSTER OPTIONS]")
+    arguments = [_placeholder(parameter) for parameter in command.params if parameter.param_type_name == "argument"]
+    if len(arguments) < len(command.params):
+        words.append("[OPTIONS]")
+    return " ".join(words + arguments)
 
 
 def render_reference() -> str:
@@ -62,22 +83,21 @@ def render_reference() -> str:
             documented |= {f"{name} {word}": subcommand for word, subcommand in subcommands.items()}
         elif name not in TOOLS:
             documented[name] = command
-    rows = {name: [_row(parameter) for parameter in command.params if not parameter.hidden] for name, command in documented.items()}
-    shared = [row for row in rows["serve"] if all(row in rows[name] for name in CLUSTER_COMMANDS)]
+    options = {name: _options(command) for name, command in documented.items()}
+    of_cluster = [option for option in options["serve"] if all(option in options[name] for name in CLUSTER_COMMANDS)]
+    for name in CLUSTER_COMMANDS:
+        options[name] = [option for option in options[name] if option not in of_cluster]
+    uses = Counter(chain.from_iterable(options.values()))
+    shared = [option for option, count in uses.items() if count > 1 and option.name.startswith("--")]
     names = ", ".join(f"`{name}`" for name in CLUSTER_COMMANDS)
-    blocks = [INTRODUCTION, "## Cluster options", f"These options apply to the commands that start a cluster: {names}.", _table(shared)]
+    blocks = [INTRODUCTION, "## Cluster options", f"These options apply to the commands that start a cluster: {names}.", _table(of_cluster)]
+    blocks += ["## Shared options", _table(shared)]
     for name, command in documented.items():
-        usage = ["kafkalab", name]
-        own_rows = rows[name]
-        if name in CLUSTER_COMMANDS:
-            usage.append("[CLUSTER OPTIONS]")
-            own_rows = [row for row in own_rows if row not in shared]
-        arguments = [_placeholder(parameter) for parameter in command.params if parameter.param_type_name == "argument"]
-        if len(arguments) < len(command.params):
-            usage.append("[OPTIONS]")
-        blocks += [f"## kafkalab {name}", f"```text\n{' '.join(usage + arguments)}\n```", _markdown(command.help)]
-        if own_rows:
-            blocks.append(_table(own_rows))
+        blocks += [f"## kafkalab {name}", f"`{_usage(name, command)}`", _markdown(command.help)]
+        if own := [option for option in options[name] if option not in shared]:
+            blocks.append(_table(own))
+        if references := [f"`{option.name}`" for option in options[name] if option in shared]:
+            blocks.append(f"[Shared options](#shared-options): {', '.join(references)}.")
     return "\n\n".join(blocks) + "\n"
 
 

@@ -1,11 +1,15 @@
-"""Runs the commands in the manual's guides and updates their output: ``python packaging/generators/guides.py``.
+"""Runs the ``console`` blocks of the README and the manual, and updates their output: ``python packaging/generators/guides.py``.
 
-A ``console`` block holds one command after ``$``, followed by its stdout. ``python FILE`` runs the page's Python block.
+A block holds commands after ``$``, each followed by its stdout, or by its stdout and stderr. ``…`` stands for any text, and for any
+number of lines if it is alone on its line. An output that no longer matches is replaced in full, so shorten it again afterward.
+
+A file that a command names is the first code block after that name, on the same page or on a page that it links to.
 """
 
 from __future__ import annotations
 
 import json
+import os
 import re
 import shlex
 import subprocess
@@ -15,26 +19,70 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
 from itertools import chain
 from pathlib import Path
-from typing import Final
+from typing import Any, Final, NamedTuple
+from unittest.mock import patch
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
+from kafkalab.control.discovery import DIRECTORY_VARIABLE
+from kafkalab.tools.table import tool_of_program
 
-MANUAL: Final = Path(__file__).parents[2] / "resources" / "manual"
-GUIDES: Final = ("find-lost-records.md", "inspect-a-real-cluster.md", "test-in-ci.md", "use-the-schema-registry.md")
-ADDRESS: Final = "localhost:9092"
-"""Replaced by the address of the example cluster."""
-CONSOLE_BLOCK: Final = re.compile(r"```console\n\$ ([^\n]+)\n.*?```", re.DOTALL)
+ROOT: Final = Path(__file__).parents[2]
+PAGES: Final = (ROOT / "README.md", *sorted((ROOT / "resources" / "manual").glob("*.md")))
+NOT_RUN: Final = {"debug-a-spring-boot-application.md": "It needs a Spring Boot application that has been stuck for ten seconds."}
+FAILING: Final = re.compile(r"billing\.py|^kafkalab lesson |log\.retention\.hours")
+"""The commands that are meant to exit with status 1."""
+TIMEOUT_S: Final = 120
+
+_CONSOLE_BLOCK: Final = re.compile(r"(?<=```console\n).*?(?=```)", re.DOTALL)
+_EXAMPLE: Final = re.compile(r"^\$ (.+)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
+_USES_CLUSTER: Final = re.compile(r"localhost:\d+|^kafkalab (ctl|ps|dump-log)")
+_VARIABLE: Final = re.compile(
+    "|".join(
+        (
+            r'(?<=TopicId: )\S+|(?<="topic_id": ")[\w-]+',
+            r'("timestamp"|"producer_id"|CreateTime|producerId): \d+',
+            r'([Bb]rokers?|leader|Leader:|Replicas:|Isr:|in sync|ISR) \d((, ?| → )\d)*|"(leader|replicas|isr)": ?\[?\d(, ?\d)*',
+            r"(pid|seconds)=[\d.]+|(?<=127\.0\.0\.1:)\d+|\d+ +\d+:\d\d:\d\d",
+            r"\d+\.\d+\.\d+(?![\d.])|[\d.,]+ m?s\b",
+        )
+    )
+)
+"""IDs, timestamps, replica placement, ports, versions and durations differ between runs."""
+
+
+class Example(NamedTuple):
+    command: str
+    output: str
+
+
+def examples_in(text: str) -> list[Example]:
+    return [Example(*found) for block in _CONSOLE_BLOCK.findall(text) for found in _EXAMPLE.findall(block)]
+
+
+def runnable_pages() -> list[Path]:
+    return [page for page in PAGES if page.name not in NOT_RUN and examples_in(page.read_text(encoding="utf-8"))]
+
+
+def matches(shown: str, printed: str) -> bool:
+    """Whether a page's output is what a command printed, apart from omissions, spacing and values that vary."""
+
+    def lines(text: str) -> list[str]:
+        return [" ".join(_VARIABLE.sub("#", line).split()) + "\n" for line in text.splitlines() if line.strip()]
+
+    pattern = "".join("(?:.*\n)*" if line == "…\n" else re.escape(line).replace("…", ".*") for line in lines(shown))
+    return re.fullmatch(pattern, "".join(lines(printed))) is not None
 
 
 @contextmanager
-def example_cluster(host: str | None = None, port: int = 0) -> Iterator[str]:
-    """Start a cluster in which the ``billing`` group is stuck on a malformed order record, and yield a broker's address."""
-    with Lab(brokers=3, controllers=1, host=host, port=port, config={"offsets.topic.num.partitions": 1}) as lab:
+def example_cluster(**options: Any) -> Iterator[Lab]:
+    """Start a cluster in which the ``billing`` group is stuck on a malformed order record."""
+    with Lab(brokers=3, controllers=1, config={"offsets.topic.num.partitions": 1}, **options) as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)
         config = {"bootstrap.servers": lab.bootstrap_servers, "log_level": 0}
-        with Producer({**config, "enable.idempotence": True}) as producer:
+        # Only the flush sends the records, so each partition gets one batch.
+        with Producer({**config, "client.id": "shop", "enable.idempotence": True, "linger.ms": 60_000}) as producer:
             for number in range(300):
                 partition, offset = divmod(number, 100)
                 amount = "12,50" if (partition, offset) == (1, 42) else number
@@ -43,42 +91,102 @@ def example_cluster(host: str | None = None, port: int = 0) -> Iterator[str]:
             offsets = [TopicPartition("orders", partition, offset) for partition, offset in enumerate((100, 42, 100))]
             consumer.committed(offsets, timeout=60)  # Waits for the coordinator to load.
             consumer.commit(offsets=offsets, asynchronous=False)
-        yield lab.bootstrap_servers.split(",")[0]
+        lab.flush_telemetry()
+        yield lab
 
 
-def _run(command: str, page: str, directory: Path) -> str:
-    program, *arguments = words = shlex.split(command)
-    if "python" in words:
-        (script,) = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
-        (directory / words[words.index("python") + 1]).write_text(script, encoding="utf-8")
-    if program == "kafkalab":
-        # The command passed to "exec" may be kafkalab or python. Neither is guaranteed to be on the PATH.
-        programs = {"kafkalab": [sys.executable, "-m", "kafkalab"], "python": [sys.executable]}
-        expanded = (programs.get(word, [word]) for word in arguments)
-        arguments = ["-m", "kafkalab", *chain.from_iterable(expanded)]
-    elif program != "python":
-        arguments = ["-m", "kafkalab", program.removeprefix("kafka-").removesuffix(".sh"), *arguments]
-    output = subprocess.check_output([sys.executable, "-X", "utf8", *arguments], cwd=directory, encoding="utf-8", timeout=120)
-    return "".join(line.expandtabs(4).rstrip() + "\n" for line in output.splitlines() if line.strip())
+@contextmanager
+def _addresses_for(commands: list[str], directory: Path) -> Iterator[dict[str, str]]:
+    """Start the example cluster if a command needs it, and yield what replaces each fixed address."""
+    if not any(map(_USES_CLUSTER.search, commands)):
+        yield {"--port 9092": "--port 0"}
+        return
+    text = " ".join(commands)
+    options = {"zookeeper": 1} if ":2181" in text else {}
+    with example_cluster(
+        data_dir=directory / "data", control=True, schema_registry=":8081" in text, identify_processes=False, **options
+    ) as lab:
+        yield {
+            "localhost:9092": lab.bootstrap_servers.split(",")[0],
+            "localhost:2181": lab.zookeeper_connect,
+            "localhost:8081": lab.schema_registry_url,
+        }
 
 
-def follow_guide(page: str, directory: Path) -> str:
-    """Run the page's commands in ``directory``, and return the page with their actual output."""
+def _write_files(command: str, page: Path, directory: Path) -> None:
+    text = page.read_text(encoding="utf-8")
+    linked = [(page.parent / link).read_text(encoding="utf-8") for link in re.findall(r"\]\(([\w/-]+\.md)", text)]
+    for name in re.findall(r"\b\w+\.(?:py|csv|avsc)\b", command):
+        definition = re.compile(rf"`{re.escape(name)}`.*?^```(\w+)\n(.*?)```", re.DOTALL | re.MULTILINE)
+        blocks = (found for source in (text, *linked) if (found := definition.search(source)) and found[1] != "console")
+        (directory / name).write_text(next(blocks)[2], encoding="utf-8")
+
+
+def _arguments(command: str) -> list[str]:
+    """Split a command. Neither kafkalab, Kafka's tools nor python is guaranteed to be on the PATH."""
+    python = [sys.executable, "-X", "utf8"]
+    words = shlex.split(command)
+    if tool := tool_of_program(words[0]):
+        words[:1] = ["kafkalab", tool]
+    programs = {"kafkalab": [*python, "-m", "kafkalab"], "python": python, "curl": ["curl", "--silent", "--noproxy", "*"]}
+    return list(chain.from_iterable(programs.get(word, [word]) for word in words))
+
+
+def _run(command: str, directory: Path) -> tuple[str, str]:
+    """Return a command's stdout and stderr. A server is stopped once it is ready."""
+    pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "encoding": "utf-8"}
+    environment = os.environ | {"XDG_CONFIG_HOME": str(directory), "COLUMNS": "100"}
+    with (
+        tempfile.TemporaryFile("w+", encoding="utf-8") as errors,
+        subprocess.Popen(_arguments(command), cwd=directory, env=environment, stderr=errors, **pipes) as process,
+    ):
+        output = ""
+        if command.startswith("kafkalab serve"):
+            while (line := process.stdout.readline()) and not line.startswith("READY"):
+                output += line
+            output += line
+            process.terminate()
+            process.communicate(timeout=TIMEOUT_S)
+        else:
+            try:
+                output = process.communicate(timeout=TIMEOUT_S)[0]
+            finally:
+                process.kill()
+        errors.seek(0)
+        stderr = errors.read()
+    if process.returncode != (1 if FAILING.search(command) else 0):
+        raise RuntimeError(f"{command} exited with status {process.returncode}:\n{output}{stderr}")
+    return output, stderr
+
+
+def follow_guide(page: Path, directory: Path) -> str:
+    """Run the page's commands in ``directory``, and return the page with the actual output wherever it shows another."""
+    text = page.read_text(encoding="utf-8")
     with ExitStack() as stack:
-        address = stack.enter_context(example_cluster()) if ADDRESS in page else ""
+        # The commands must not find other clusters that are running on this machine.
+        stack.enter_context(patch.dict(os.environ, {DIRECTORY_VARIABLE: str(directory / "labs")}))
+        addresses = stack.enter_context(_addresses_for([example.command for example in examples_in(text)], directory))
 
-        def with_output(block: re.Match[str]) -> str:
-            output = _run(block[1].replace(ADDRESS, address), page, directory)
-            return f"```console\n$ {block[1]}\n{output}```"
+        def with_output(found: re.Match[str]) -> str:
+            example = Example(*found.groups())
+            _write_files(example.command, page, directory)
+            command = example.command
+            for shown, actual in addresses.items():
+                command = command.replace(shown, actual)
+            stdout, stderr = _run(command, directory)
+            if matches(example.output, stdout) or matches(example.output, f"{stdout}\n{stderr}"):
+                return found[0]
+            lines = f"{stdout}\n{stderr}".splitlines()
+            return f"$ {example.command}\n" + "".join(line.expandtabs(4).rstrip() + "\n" for line in lines if line.strip())
 
-        return CONSOLE_BLOCK.sub(with_output, page)
+        return _CONSOLE_BLOCK.sub(lambda block: _EXAMPLE.sub(with_output, block[0]), text)
 
 
 def main() -> None:
-    for name in GUIDES:
+    for page in runnable_pages():
         with tempfile.TemporaryDirectory() as directory:
-            page = follow_guide((MANUAL / name).read_text(encoding="utf-8"), Path(directory))
-        (MANUAL / name).write_text(page, encoding="utf-8", newline="\n")
+            text = follow_guide(page, Path(directory))
+        page.write_text(text, encoding="utf-8", newline="\n")
 
 
 if __name__ == "__main__":

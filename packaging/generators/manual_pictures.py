@@ -23,6 +23,8 @@ from typing import Final
 
 import numpy as np
 from confluent_kafka import Consumer, Producer
+from example_shop import TOPICS as SHOP_TOPICS
+from example_shop import running_shop
 from guides import example_cluster
 from PIL import Image, ImageDraw
 from PySide6.QtCore import QPointF, QRectF
@@ -31,18 +33,21 @@ from tutorial import follow_tutorial
 
 from kafkalab.analysis.ranking import Rank
 from kafkalab.control.discovery import DIRECTORY_VARIABLE
+from kafkalab.lab.new_topics import NewTopic
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.features.connect.watch import ConnectWatch
 from kafkalab.ui.features.flow.canvas import Canvas
 from kafkalab.ui.features.flow.send_form import SendForm
+from kafkalab.ui.features.rules.adding import RULES
 from kafkalab.ui.features.sharing.dialog import WebPageDialog
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import CONNECT, Link
 from kafkalab.ui.model.ranking.entry import FINDINGS
-from kafkalab.ui.shell.parts.stage import CLIENT, CLIENTS, CLUSTER, GROUP, TOPIC
+from kafkalab.ui.shell.parts.stage import CLIENTS, CLUSTER, GROUP, TOPIC
 from kafkalab.ui.shell.services.flow import show_flow
 from kafkalab.ui.shell.services.log import show_log
 from kafkalab.ui.shell.services.requests import REQUESTS
@@ -53,6 +58,7 @@ from tests.support.clients.consuming import take as take_messages
 from tests.support.clients.dead_letters import spring_headers
 from tests.support.clients.registry_calls import RegistryCalls, record
 from tests.support.window.flow_samples import click_on
+from tests.support.window.lesson_pictures import Learner
 from tests.support.window.pictures import flow_of
 from tests.support.window.whole_program import Condition, Steps, User, use_program
 
@@ -77,12 +83,27 @@ def after(seconds: float) -> Condition:
     return lambda: time.monotonic() > end
 
 
+def palette_of(picture: Image.Image) -> np.ndarray:
+    """Choose 256 colors. Pillow's own choice tints the light grays and small swatches, so keep the most common colors exact."""
+    common = [color for _, color in sorted(picture.getcolors(1 << 24), reverse=True)[:EXACT_COLORS]]
+    others = picture.quantize(256 - EXACT_COLORS, Image.Quantize.MAXCOVERAGE).getpalette()
+    return np.concatenate([common, np.reshape(others, (-1, 3))])
+
+
+def indexed(picture: Image.Image, palette: np.ndarray) -> Image.Image:
+    colors, places = np.unique(np.asarray(picture) @ np.array([1 << 16, 1 << 8, 1]), return_inverse=True)
+    distances = np.square((colors[:, None] >> [16, 8, 0] & 255)[:, None] - palette).sum(axis=2)
+    result = Image.fromarray(distances.argmin(axis=1).astype(np.uint8)[places].reshape(picture.height, picture.width))
+    result.putpalette(palette.astype(np.uint8).tobytes())
+    return result
+
+
 def take(widget: QWidget, path: Path, settle_s: float = SETTLE_S) -> Steps:
     yield after(settle_s)
     widget.grab().save(str(path))
-    with Image.open(path) as picture:
-        reduced = picture.convert("RGB").quantize(dither=Image.Dither.NONE)
-    reduced.save(path, optimize=True)
+    with Image.open(path) as saved:
+        picture = saved.convert("RGB")
+    indexed(picture, palette_of(picture)).save(path, optimize=True)
 
 
 def place_of(view: Canvas, button: str) -> QRectF | None:
@@ -247,18 +268,8 @@ def save_film(frames: list[tuple[float, Image.Image]], path: Path) -> None:
     sheet = Image.new("RGB", (samples[0].width * len(samples), samples[0].height))
     for place, picture in enumerate(samples):
         sheet.paste(picture, (place * picture.width, 0))
-    # Pillow's own mapping to a palette is approximate, and tints the light grays. Keep the most common colors exact instead.
-    common = [color for _, color in sorted(sheet.getcolors(1 << 24), reverse=True)[:EXACT_COLORS]]
-    palette = np.concatenate([common, np.reshape(sheet.quantize(256 - EXACT_COLORS, Image.Quantize.MAXCOVERAGE).getpalette(), (-1, 3))])
-
-    def indexed(picture: Image.Image) -> Image.Image:
-        colors, places = np.unique(np.asarray(picture) @ np.array([1 << 16, 1 << 8, 1]), return_inverse=True)
-        distances = np.square((colors[:, None] >> [16, 8, 0] & 255)[:, None] - palette).sum(axis=2)
-        result = Image.fromarray(distances.argmin(axis=1).astype(np.uint8)[places].reshape(picture.height, picture.width))
-        result.putpalette(palette.astype(np.uint8).tobytes())
-        return result
-
-    first, *others = (indexed(picture) for _, picture in frames[:-1])
+    palette = palette_of(sheet)
+    first, *others = (indexed(picture, palette) for _, picture in frames[:-1])
     spans_ms = [round((end - start) * 1000) for (start, _), (end, _) in pairwise(frames)]
     first.save(path, save_all=True, append_images=others, duration=spans_ms, loop=0, optimize=True)
 
@@ -283,18 +294,16 @@ def export_failover(folder: Path, user: User) -> Steps:
 
 
 def show_pages(folder: Path, user: User) -> Steps:
-    window, cluster = user.session.window, user.session.cluster
+    window = user.session.window
     context = window.context
     yield from begin(user)
     yield from take(window, folder / "window.png")
 
     topic, group = Link.topic(traffic.TOPIC), Link.group(traffic.GROUP_ID)
-    producer = next(Link.client(key) for key in cluster.clients if traffic.PRODUCER_CLIENT_ID in key)
     for name, link, page, tab in (
         ("topics", topic, TOPIC, "partitions"),
         ("records", topic, TOPIC, "records"),
         ("groups", group, GROUP, "summary"),
-        ("clients", producer, CLIENT, "requests"),
     ):
         context.show_link(link)
         context.show_page(page, tab)
@@ -313,14 +322,50 @@ def show_pages(folder: Path, user: User) -> Steps:
     yield after(HISTORY_S)
     context.show_page(CLIENTS, "programs")
     yield from take(window, folder / "programs.png")
-    context.show_link(Link.cluster())
-    show_flow(context)
-    yield from take(window, folder / "flow-project.png")
 
     start_page = yield from user.start_page("Default")
     yield from take(start_page, folder / "clusters.png")
     start_page.close()
     yield from show_loss(user, folder)
+
+
+def show_project(folder: Path, user: User) -> Steps:
+    """Show a project in which one service is stuck at a malformed record. Then add rules for two others."""
+    window = user.session.window
+    cluster = user.session.cluster
+    prepare_window(user)
+    yield user.sees("Default")
+    with running_shop(user.session.host.bootstrap_servers) as shop:
+        yield after(2 * HISTORY_S)
+        shop.has_bad_order.set()
+        yield lambda: (summary := cluster.applications["billing"].summary).status == "stuck" and summary.is_certain
+        show_flow(window.context)
+        yield from take(window, folder / "flow-project.png", settle_s=HISTORY_S)
+        window.show_link(Link.application("billing"))
+        yield from take(window, folder / "application.png")
+
+        for rule in (
+            call("add_rule", "Fetch", app="analytics", delay_ms=500, probability=0.2),
+            call("add_rule", "Produce", app="warehouse", topic="shipments", error="NOT_ENOUGH_REPLICAS", times=3),
+            call("add_rule", "OffsetCommit", group="mailer", hold=True, times=1),
+        ):
+            assert not (yield from user.do(rule))
+        yield lambda: cluster.held
+        window.context.show_page(RULES)
+        yield from take(window, folder / "rules.png", settle_s=2 * SETTLE_S)
+        assert not (yield from user.do(call("clear_rules")))
+
+
+def show_lesson(folder: Path, user: User) -> Steps:
+    """Show the first step of the lesson about failover."""
+    prepare_window(user)
+    yield user.sees("Default")
+    learner = Learner(user)
+    yield from learner.start(find_lesson("failover"))
+    window = learner.lesson.window
+    window.resize(WIDTH_PX, HEIGHT_PX)
+    window.strip.status.hide()
+    yield from take(window, folder / "lesson.png", settle_s=HISTORY_S / 2)
 
 
 def show_restore(folder: Path, user: User) -> Steps:
@@ -467,6 +512,8 @@ def main() -> None:
         "pages": show_pages,
         "tutorial": show_tutorial,
         "film": film_playground,
+        "project": show_project,
+        "lesson": show_lesson,
         "web-page": export_failover,
         "streams": show_restore,
         "connect": show_failed_task,
@@ -492,9 +539,13 @@ def main() -> None:
             elif name == "web-page":
                 # The page shows the wait for a broker's session to expire, which should have Kafka's default length.
                 cluster = replace(CLUSTER_OPTIONS, config={})
+            elif name == "project":
+                # A cluster that has topics starts without demo traffic.
+                topics = tuple(NewTopic(topic, 3, config={"min.insync.replicas": "2"}) for topic in SHOP_TOPICS)
+                cluster = replace(CLUSTER_OPTIONS, topics=topics)
             elif name == "attached":
-                address = stack.enter_context(example_cluster(CLUSTER_OPTIONS.host, CLUSTER_OPTIONS.port))
-                cluster = Attachment(address, is_read_only=True)
+                lab = stack.enter_context(example_cluster(host=CLUSTER_OPTIONS.host, port=CLUSTER_OPTIONS.port))
+                cluster = Attachment(lab.bootstrap_servers.split(",")[0], is_read_only=True)
             use_program(cluster, Path(home), partial(parts[name], given.folder))
 
 

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from pathlib import Path
 
 from sphinx.application import Sphinx
+
+from kafkalab.compat.manual_pages import MOVED_PAGES, current_place
 
 project = "KafkaLab"
 extensions = ["myst_parser"]
@@ -18,6 +21,7 @@ html_favicon = "../../resources/icons/kafkalab.svg"
 html_show_copyright = False
 html_copy_source = False
 html_extra_path = ["../../resources/manual/pictures/failover.html"]
+templates_path = ["templates"]
 
 
 def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
@@ -46,7 +50,15 @@ def link_exported_pages(app: Sphinx, name: str, source: list[str]) -> None:
     source[0] = re.sub(r"\[([^]]+)\]\(pictures/([\w-]+\.html)\)", r'<a href="\2">\1</a>', source[0])
 
 
+def moved_pages(app: Sphinx) -> Iterator[tuple[str, dict[str, str], str]]:
+    """Yield a page that redirects to the current one for each page that was renamed or merged."""
+    for name in MOVED_PAGES:
+        page, section = current_place(name)
+        yield name.removesuffix(".md"), {"target": page.replace(".md", ".html"), "section": section}, "moved.html"
+
+
 def setup(app: Sphinx) -> None:
     app.connect("source-read", add_navigation)
     app.connect("source-read", redirect_lesson_links)
     app.connect("source-read", link_exported_pages)
+    app.connect("html-collect-pages", moved_pages)

@@ -14,7 +14,7 @@ from generators.tutorial import follow_tutorial
 
 from kafkalab import Lab
 from kafkalab.cli import commands
-from kafkalab.compat.manual_pages import MOVED_PAGES
+from kafkalab.compat.manual_pages import MOVED_PAGES, current_place
 from kafkalab.tools.table import TOOLS, load
 
 ROOT = Path(__file__).parents[2]
@@ -34,7 +34,7 @@ PAGE_OF = {
     "simulator.md": ("simulate",),
     "test-in-ci.md": ("exec", "serve", "ctl"),
     "debug-a-spring-boot-application.md": ("exec",),
-    "audit.md": ("audit",),
+    "audit-faults-and-verdicts.md": ("audit",),
     "scenarios.md": ("scenario",),
     "lessons.md": ("lesson", "app"),
     "writing-lessons.md": ("lesson", "app", "console-producer"),
@@ -110,6 +110,8 @@ def test_cli_reference_lists_every_option() -> None:
     sections = dict(section.split("\n", 1) for section in PAGES["cli.md"].split("\n## "))
     for command in COMMANDS.keys() - TOOLS.keys():
         text = sections[f"kafkalab {command}"]
+        for name in re.findall(r"`(--[a-z-]+)`", text.partition("[Shared options]")[2]):
+            text += re.findall(rf"\| `{name}[ ,`].*", sections["Shared options"])[0]
         if "[CLUSTER OPTIONS]" in text:
             text += sections["Cluster options"]
         assert options_of(command) <= set(re.findall(r"--[a-z-]+", text)), command
@@ -141,6 +143,10 @@ def test_generated_table_is_current(page: str) -> None:
     assert PAGES[page] == render_page(page), "Run packaging/generators/reference_tables.py"
 
 
+def test_every_tool_is_listed() -> None:
+    assert [name for name in TOOLS if f"`{name}`" not in PAGES["kafka-tools.md"]] == []
+
+
 def test_every_environment_variable_is_listed() -> None:
     internal = {"KAFKALAB_AUDIT_COMMAND", "KAFKALAB_CHECK_MESSAGES", "KAFKALAB_COMPLETE", "KAFKALAB_TLS"}
     assert set(re.findall(r"KAFKALAB_[A-Z_]+", SOURCE)) - internal <= set(re.findall(r"`(\w+)`", PAGES["environment-variables.md"]))
@@ -168,8 +174,7 @@ def test_help_links_of_the_app_lead_to_current_pages() -> None:
 
 def test_released_help_links_still_lead_somewhere() -> None:
     released = (ROOT / "tests" / "unit" / "compat" / "released-help-links.txt").read_text(encoding="utf-8").split()
-    links = [link.partition("#") for link in released]
-    assert [(page, section) for page, _, section in links if not leads_somewhere(MOVED_PAGES.get(page, page), section)] == []
+    assert [link for link in released if not leads_somewhere(*current_place(link))] == []
     assert not MOVED_PAGES.keys() & PAGES.keys()
 
 

@@ -25,13 +25,14 @@ def test_pages_open_and_lead_back(qtbot: QtBot) -> None:
     assert dialog.browser.source().fileName() == "commands-and-faults.md"
 
 
-def test_a_former_page_name_opens_the_current_page(qtbot: QtBot) -> None:
+@pytest.mark.parametrize(("link", "heading"), [("window.md#failover", "Failover"), ("languages.md", "Languages")])
+def test_a_former_page_name_opens_the_current_page(qtbot: QtBot, link: str, heading: str) -> None:
     folder = manual_dir()
     assert folder is not None
     dialog = ManualDialog(None, folder)
     qtbot.addWidget(dialog)
-    dialog.show_page("window.md#failover")
-    assert (dialog.browser.source().fileName(), dialog.browser.textCursor().block().text()) == ("app.md", "Failover")
+    dialog.show_page(link)
+    assert (dialog.browser.source().fileName(), dialog.browser.textCursor().block().text()) == ("app.md", heading)
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support propagateSizeHints", extend=True)

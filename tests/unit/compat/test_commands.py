@@ -1,35 +1,17 @@
 """Tests that the commands in each release's documentation still give the exit status that they gave in that release."""
 
-import shlex
 import sys
-from contextlib import closing
 
 import pytest
-import typer
 
-from kafkalab.cli import commands
-from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import UsageError
-from kafkalab.tools.frame.parser import check_complete, parse
-from kafkalab.tools.table import TOOLS, load, tool_of_program
 from tests.support.released_commands.documented import commands_in, released_commands
+from tests.support.released_commands.parsing import parse_command
 from tests.support.released_commands.running import TIMEOUT_S, run_command
 from tests.support.released_commands.treatments import treatment_of
 
 RELEASED = released_commands()
 QUICK = ("kafkalab format", "kafkalab dump-log", "kafkalab import orders.csv --dry-run")
-CLI = typer.main.get_command(commands)
-
-
-def parse_command(command: str) -> None:
-    """Check a command's syntax without running it."""
-    program, *words = shlex.split(command.replace("$(kafkalab random-uuid)", "ID"))
-    if name := tool_of_program(program) or (words.pop(0) if words and words[0] in TOOLS else None):
-        tool = load(name)
-        with closing(ToolCall(program, argparse=tool.argparse)) as call:
-            check_complete(tool, parse(tool, words, call), call)
-    elif words:
-        CLI.commands[words[0]].make_context(words[0], words[1:]).close()
 
 
 def test_every_released_command_is_still_parsed():
@@ -43,6 +25,8 @@ def test_every_released_command_is_still_parsed():
 def test_parsing_notices_a_removed_option():
     with pytest.raises(Exception, match="--removed"):
         parse_command("kafkalab app --removed")
+    with pytest.raises(Exception, match="--removed"):
+        parse_command("kafkalab compose override --removed")
     with pytest.raises(UsageError):
         parse_command("kafka-topics.sh --bootstrap-server localhost:9092 --list --removed")
 

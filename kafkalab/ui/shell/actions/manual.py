@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt, QUrl, Signal
 from PySide6.QtGui import QDesktopServices, QImage, QTextCursor, QTextDocument, QTextFormat
 from PySide6.QtWidgets import QTextBrowser, QWidget
 
-from kafkalab.compat.manual_pages import MOVED_PAGES
+from kafkalab.compat.manual_pages import current_place
 from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.language import tr
 from kafkalab.ui.widgets.form import FormDialog
@@ -81,8 +81,8 @@ class ManualDialog(FormDialog):
 
     def show_page(self, name: str) -> None:
         """Show a manual page or a section within it, such as ``app.md#tables``."""
-        name, _, section = name.partition("#")
-        path = self._folder / MOVED_PAGES.get(name, name)
+        page, section = current_place(name)
+        path = self._folder / page
         self.browser.setSource(QUrl.fromLocalFile(str(path)), QTextDocument.ResourceType.MarkdownResource)
         # Search for the heading manually, because Qt does not create anchors for Markdown headings.
         document = self.browser.document()

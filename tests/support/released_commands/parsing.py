@@ -1,0 +1,29 @@
+"""Parses a documented command with the real parser of ``kafkalab`` or of one of Kafka's tools."""
+
+from __future__ import annotations
+
+import shlex
+from contextlib import closing
+
+import typer.main
+
+from kafkalab.cli import commands
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.parser import check_complete, parse
+from kafkalab.tools.table import TOOLS, load, tool_of_program
+
+CLI = typer.main.get_command(commands)
+
+
+def parse_command(command: str) -> None:
+    """Check a command's syntax without running it."""
+    program, *words = shlex.split(command.replace("$(kafkalab random-uuid)", "ID"))
+    if name := tool_of_program(program) or (words.pop(0) if words and words[0] in TOOLS else None):
+        tool = load(name)
+        with closing(ToolCall(program, argparse=tool.argparse)) as call:
+            check_complete(tool, parse(tool, words, call), call)
+    elif words:
+        subcommand = CLI
+        while hasattr(subcommand, "commands"):
+            subcommand = subcommand.commands[words.pop(0)]
+        subcommand.make_context(subcommand.name, words).close()
