@@ -67,6 +67,9 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
         with: { name: made-windows, path: dist }
+      - uses: actions/setup-python@v7
+        with: { python-version: "3.13" }
+      - run: python -m pip install --constraint packaging/constraints.txt kafka-python  # The runner has a JDK and Maven.
       - name: Install, try and remove
         shell: pwsh
         run: |
@@ -76,6 +79,8 @@ jobs:
           python packaging\try_program.py "$program\bin\kafkalab.exe"
           if ($LASTEXITCODE) { exit $LASTEXITCODE }
           python packaging\try_program.py --window "$program\KafkaLab.exe"
+          if ($LASTEXITCODE) { exit $LASTEXITCODE }
+          python packaging\try_clients.py "$program\bin\kafkalab.exe"
           if ($LASTEXITCODE) { exit $LASTEXITCODE }
           Start-Process "$program\uninstall.exe" /S -Wait
       - uses: actions/upload-artifact@v7
@@ -103,6 +108,9 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
         with: { name: made-macos, path: dist }
+      - uses: actions/setup-python@v7
+        with: { python-version: "3.13" }
+      - run: python -m pip install --constraint packaging/constraints.txt kafka-python  # The runner has a JDK and Maven.
       - run: ditto -x -k dist/*-macos-"$ARCHITECTURE".zip .
       - name: Import the certificate
         if: env.MACOS_CERTIFICATE != ''
@@ -133,6 +141,7 @@ jobs:
           sign KafkaLab.app
       - run: python3 packaging/try_program.py KafkaLab.app/Contents/MacOS/KafkaLab
       - run: python3 packaging/try_program.py --window KafkaLab.app/Contents/MacOS/KafkaLab
+      - run: python packaging/try_clients.py KafkaLab.app/Contents/MacOS/KafkaLab
       - name: Pack
         run: |
           archive=$(ls dist/*-macos-"$ARCHITECTURE".zip)
@@ -163,6 +172,10 @@ jobs:
       - run: apt-get update && apt-get install -y python3 xauth xvfb ./dist/kafkalab_*.deb
       - run: python3 packaging/try_program.py kafkalab
       - run: xvfb-run python3 packaging/try_program.py --window kafkalab
+      # Installed last, so that their libraries cannot hide a missing dependency of the package.
+      - run: apt-get install -y --no-install-recommends default-jdk-headless maven python3-pip
+      - run: python3 -m pip install --constraint packaging/constraints.txt kafka-python
+      - run: python3 packaging/try_clients.py kafkalab
       - uses: actions/upload-artifact@v7
         with:
           name: tested-linux
