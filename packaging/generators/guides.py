@@ -1,9 +1,10 @@
 """Runs the ``console`` blocks of the README and the manual, and updates their output: ``python packaging/generators/guides.py``.
 
-A block holds commands after ``$``, each followed by its stdout, or by its stdout and stderr. ``…`` stands for any text, and for any
-number of lines if it is alone on its line. An output that no longer matches is replaced in full, so shorten it again afterward.
+A block holds commands after ``$``, each followed by its stdout, and then by any lines of its stderr. Long lines may be wrapped. ``…``
+stands for any text, and for any number of lines if it is alone on its line. An output that no longer matches is replaced in full, so
+shorten it again afterward.
 
-A file that a command names is the first code block after that name, on the same page or on a page that it links to.
+A file that a command names is the first code block in its language after that name, on the same page or on a page that it links to.
 """
 
 from __future__ import annotations
@@ -31,12 +32,13 @@ from kafkalab.tools.table import tool_of_program
 ROOT: Final = Path(__file__).parents[2]
 PAGES: Final = (ROOT / "README.md", *sorted((ROOT / "resources" / "manual").glob("*.md")))
 NOT_RUN: Final = {"debug-a-spring-boot-application.md": "It needs a Spring Boot application that has been stuck for ten seconds."}
-FAILING: Final = re.compile(r"billing\.py|^kafkalab lesson |log\.retention\.hours")
+FAILING: Final = re.compile(r"billing\.py|log\.retention\.hours")
 """The commands that are meant to exit with status 1."""
 TIMEOUT_S: Final = 120
 
 _CONSOLE_BLOCK: Final = re.compile(r"(?<=```console\n).*?(?=```)", re.DOTALL)
 _EXAMPLE: Final = re.compile(r"^\$ (.+)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
+_LANGUAGES: Final = {"py": "python", "csv": "text", "avsc": "json"}
 _USES_CLUSTER: Final = re.compile(r"localhost:\d+|^kafkalab (ctl|ps|dump-log)")
 _VARIABLE: Final = re.compile(
     "|".join(
@@ -65,14 +67,17 @@ def runnable_pages() -> list[Path]:
     return [page for page in PAGES if page.name not in NOT_RUN and examples_in(page.read_text(encoding="utf-8"))]
 
 
-def matches(shown: str, printed: str) -> bool:
-    """Whether a page's output is what a command printed, apart from omissions, spacing and values that vary."""
+def matches(shown: str, stdout: str, stderr: str = "") -> bool:
+    """Whether a page shows what a command printed, apart from omissions, spacing and values that vary."""
 
     def lines(text: str) -> list[str]:
-        return [" ".join(_VARIABLE.sub("#", line).split()) + "\n" for line in text.splitlines() if line.strip()]
+        return [" ".join(_VARIABLE.sub("#", line).split()) for line in text.splitlines() if line.strip()]
 
-    pattern = "".join("(?:.*\n)*" if line == "…\n" else re.escape(line).replace("…", ".*") for line in lines(shown))
-    return re.fullmatch(pattern, "".join(lines(printed))) is not None
+    # A leading tab marks a line of stderr, which the page may leave out.
+    printed = "".join([*(f"{line}\n" for line in lines(stdout)), *(f"\t{line}\n" for line in lines(stderr))])
+    left_out = r"(?:\t.*\n)*"
+    parts = [r"(?:.*\n)*" if line == "…" else rf"{left_out}\t?{re.escape(line).replace('…', '.*')}[ \n]" for line in lines(shown)]
+    return bool(parts) and re.fullmatch("".join(parts) + left_out, printed) is not None
 
 
 @contextmanager
@@ -81,8 +86,7 @@ def example_cluster(**options: Any) -> Iterator[Lab]:
     with Lab(brokers=3, controllers=1, config={"offsets.topic.num.partitions": 1}, **options) as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)
         config = {"bootstrap.servers": lab.bootstrap_servers, "log_level": 0}
-        # Only the flush sends the records, so each partition gets one batch.
-        with Producer({**config, "client.id": "shop", "enable.idempotence": True, "linger.ms": 60_000}) as producer:
+        with Producer({**config, "client.id": "shop", "enable.idempotence": True}) as producer:
             for number in range(300):
                 partition, offset = divmod(number, 100)
                 amount = "12,50" if (partition, offset) == (1, 42) else number
@@ -116,10 +120,10 @@ def _addresses_for(commands: list[str], directory: Path) -> Iterator[dict[str, s
 def _write_files(command: str, page: Path, directory: Path) -> None:
     text = page.read_text(encoding="utf-8")
     linked = [(page.parent / link).read_text(encoding="utf-8") for link in re.findall(r"\]\(([\w/-]+\.md)", text)]
-    for name in re.findall(r"\b\w+\.(?:py|csv|avsc)\b", command):
-        definition = re.compile(rf"`{re.escape(name)}`.*?^```(\w+)\n(.*?)```", re.DOTALL | re.MULTILINE)
-        blocks = (found for source in (text, *linked) if (found := definition.search(source)) and found[1] != "console")
-        (directory / name).write_text(next(blocks)[2], encoding="utf-8")
+    for name, extension in re.findall(r"\b(\w+\.(py|csv|avsc))\b", command):
+        definition = re.compile(rf"`{re.escape(name)}`.*?```{_LANGUAGES[extension]}\n(.*?)```", re.DOTALL)
+        block = next(filter(None, map(definition.search, (text, *linked))))
+        (directory / name).write_text(block[1], encoding="utf-8")
 
 
 def _arguments(command: str) -> list[str]:
@@ -135,10 +139,9 @@ def _arguments(command: str) -> list[str]:
 def _run(command: str, directory: Path) -> tuple[str, str]:
     """Return a command's stdout and stderr. A server is stopped once it is ready."""
     pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "encoding": "utf-8"}
-    environment = os.environ | {"XDG_CONFIG_HOME": str(directory), "COLUMNS": "100"}
     with (
         tempfile.TemporaryFile("w+", encoding="utf-8") as errors,
-        subprocess.Popen(_arguments(command), cwd=directory, env=environment, stderr=errors, **pipes) as process,
+        subprocess.Popen(_arguments(command), cwd=directory, stderr=errors, **pipes) as process,
     ):
         output = ""
         if command.startswith("kafkalab serve"):
@@ -174,7 +177,7 @@ def follow_guide(page: Path, directory: Path) -> str:
             for shown, actual in addresses.items():
                 command = command.replace(shown, actual)
             stdout, stderr = _run(command, directory)
-            if matches(example.output, stdout) or matches(example.output, f"{stdout}\n{stderr}"):
+            if matches(example.output, stdout, stderr):
                 return found[0]
             lines = f"{stdout}\n{stderr}".splitlines()
             return f"$ {example.command}\n" + "".join(line.expandtabs(4).rstrip() + "\n" for line in lines if line.strip())

@@ -59,7 +59,10 @@ def test_only_pages_with_console_blocks_are_excused() -> None:
         ("lag 4\nexited after 0.4 s\n", False),
         ("lag 3\n", False),
         ("lag …\n", False),
+        ("", False),
+        ("…\nexited …\nwarning: it\ncrashed\n", True),
+        ("lag 3\nexited …\nwarning: it hangs\n", False),
     ],
 )
 def test_only_omissions_and_varying_values_may_differ(shown: str, is_match: bool) -> None:
-    assert matches(shown, "lag 3\nexited after 1.2 s\n") is is_match
+    assert matches(shown, "lag 3\nexited after 1.2 s\n", "a log line\nwarning: it crashed\n") is is_match

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import re
 import subprocess
 import sys
 import time
-from pathlib import Path
 
 import pytest
 from confluent_kafka import Consumer, ShareConsumer, TopicPartition
@@ -29,7 +27,6 @@ from tests.support.waiting import WAIT_S, wait_for
 
 ORDERS = [b'{"amount": 1}'] * 5
 WITH_BAD_ORDER = [*ORDERS[:2], b"{}", *ORDERS[:2]]
-GUIDE = Path(__file__).parents[3] / "resources" / "manual" / "debug-a-client.md"
 
 
 @pytest.fixture
@@ -456,16 +453,6 @@ def test_two_applications_in_one_group(lab, patients, topic, tmp_path):
     process = patients.enter_context(subprocess.Popen([sys.executable, script]))
     patients.callback(process.kill)
     assert "mailer.py" in patients.found("group-id-reused").text
-
-
-def test_the_guide_shows_the_output_of_its_example(tmp_path):
-    blocks = dict(re.findall(r"```(python|text)\n(.*?)```", GUIDE.read_text(encoding="utf-8"), re.DOTALL)[:2])
-    (tmp_path / "billing.py").write_text(blocks["python"])
-    command = [sys.executable, "-m", "kafkalab", "exec", "--topic", "orders", "--", sys.executable, "billing.py"]
-    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False)
-    assert (result.returncode, result.stdout) == (1, "10\n25\n")
-    for line in blocks["text"].splitlines():
-        assert re.split(r"\d+\.\d", line.strip())[0] in result.stderr
 
 
 def test_a_producer_that_keeps_refreshing_metadata_is_not_told_to_flush(lab, patients, topic):
