@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import shutil
 import tempfile
 import time
 from collections.abc import Callable
@@ -101,9 +102,16 @@ def indexed(picture: Image.Image, palette: np.ndarray) -> Image.Image:
 def take(widget: QWidget, path: Path, settle_s: float = SETTLE_S) -> Steps:
     yield after(settle_s)
     widget.grab().save(str(path))
+
+
+def store(path: Path, folder: Path) -> None:
+    """Copy a file to its folder, and reduce a screenshot's colors. This is slow, and would leave gaps in the charts of a running app."""
+    if path.suffix != ".png":
+        shutil.copy(path, folder)
+        return
     with Image.open(path) as saved:
         picture = saved.convert("RGB")
-    indexed(picture, palette_of(picture)).save(path, optimize=True)
+    indexed(picture, palette_of(picture)).save(folder / path.name, optimize=True)
 
 
 def place_of(view: Canvas, button: str) -> QRectF | None:
@@ -340,6 +348,8 @@ def show_project(folder: Path, user: User) -> Steps:
         shop.has_bad_order.set()
         yield lambda: (summary := cluster.applications["billing"].summary).status == "stuck" and summary.is_certain
         show_flow(window.context)
+        yield after(SETTLE_S)
+        user.trigger("flow.rearrange")
         yield from take(window, folder / "flow-project.png", settle_s=HISTORY_S)
         window.show_link(Link.application("billing"))
         yield from take(window, folder / "application.png")
@@ -546,7 +556,11 @@ def main() -> None:
             elif name == "attached":
                 lab = stack.enter_context(example_cluster(host=CLUSTER_OPTIONS.host, port=CLUSTER_OPTIONS.port))
                 cluster = Attachment(lab.bootstrap_servers.split(",")[0], is_read_only=True)
-            use_program(cluster, Path(home), partial(parts[name], given.folder))
+            taken = Path(home, "pictures")
+            taken.mkdir()
+            use_program(cluster, Path(home), partial(parts[name], taken))
+            for path in taken.iterdir():
+                store(path, given.folder)
 
 
 if __name__ == "__main__":
