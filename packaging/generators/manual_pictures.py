@@ -513,6 +513,7 @@ def show_attached(folder: Path, user: User) -> Steps:
     window.context.show_page(CLUSTER, "main")
     yield from take(window, folder / "attached-map.png")
     window.show_link(Link.group("billing"))
+    yield lambda: cluster.groups["billing"].status
     yield from take(window, folder / "attached-group.png")
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,8 @@ TEXTS = {page.name: page.read_text(encoding="utf-8") for page in PAGES}
 @pytest.mark.integration
 @pytest.mark.parametrize("page", runnable_pages(), ids=lambda page: page.name)
 def test_guide_shows_the_actual_output(page: Path, tmp_path: Path) -> None:
+    if "$ curl" in TEXTS[page.name] and shutil.which("curl") is None:
+        pytest.skip("needs curl")
     assert follow_guide(page, tmp_path) == TEXTS[page.name], "If the change is intended, run packaging/generators/guides.py"
 
     for name in re.findall(r"```sh\nkafkalab open (.*)", TEXTS[page.name]):

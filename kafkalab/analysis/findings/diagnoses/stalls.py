@@ -49,7 +49,7 @@ class NoProgress(RecordDiagnosis):
         suspect = stoppage.suspect
         progress = suspect.progress
         if suspect.is_adjacent:
-            observation = translatable("{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,}.")
+            observation = translatable("{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,} there.")
         elif consumer.pace.topics[reading.topic].is_commit:
             observation = translatable("{client} has committed no new offset for {partition} in {span}, and has a lag of {lag:,} there.")
         else:
