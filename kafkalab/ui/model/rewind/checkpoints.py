@@ -3,8 +3,8 @@ this process.
 
 A checkpoint goes through three stages:
 
-1. The state is captured within a single UI frame. Small objects are pickled immediately, while per-partition state is only copied into flat
-   lists.
+1. The state is captured, while the model must not change. Small objects are pickled immediately, while per-partition state is only copied
+   into flat lists.
 2. The flat lists are pickled and compressed (packed) incrementally over the next UI frames.
 3. When the checkpoint is restored, the per-partition state is rebuilt from the lists first. The remaining state is then unpickled.
 """
@@ -14,6 +14,7 @@ from __future__ import annotations
 import io
 import math
 from collections.abc import Iterator
+from itertools import chain
 from time import perf_counter
 from typing import Any, Final, NamedTuple
 
@@ -21,19 +22,21 @@ import cramjam
 
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition
-from kafkalab.ui.model.rewind.columns import ColumnReader, Plan
+from kafkalab.ui.model.rewind.columns import ColumnReader, ColumnWriter, Plan
 from kafkalab.ui.model.rewind.picklers import CheckpointUnpickler, ModelPickler, SharingPickler
 
 REFERENCE_BYTES: Final = 8
 VALUES_PER_STEP: Final = 400
 """The number of values that are pickled and compressed in one step. For tuples such as segment lists, a step takes about a millisecond."""
+PARTITIONS_PER_STEP: Final = 400
+"""The number of partitions that are copied in one step."""
 
 
 class _Contents(NamedTuple):
     """The table of contents for a checkpoint's compressed data. The id fields hold the ``id()`` values of the original objects."""
 
     partition_ids: list[int]
-    partitions: Plan
+    partitions: list[Plan]
     immutable_ids: list[int]
     immutables: Plan
     large_objects: dict[int, Plan]
@@ -43,32 +46,30 @@ class _Contents(NamedTuple):
 class Checkpoint:
     """A snapshot of the model, taken after applying the telemetry batch at ``at_ms``. To finish the snapshot, call :meth:`pack` repeatedly
     until it returns True.
+
+    :param span_s: about how long to spend on capturing the state. If that is not enough, the model must not change until :meth:`capture`
+        has done the rest.
     """
 
-    def __init__(self, model: ClusterModel, at_ms: float) -> None:
+    def __init__(self, model: ClusterModel, at_ms: float, span_s: float = math.inf) -> None:
         self.at_ms = at_ms
         self.size_bytes = 0
         """The size of the checkpoint. It is 0 until :meth:`pack` has finished."""
+        self.is_captured = False
         self._shared: list[object] = []
-        file = io.BytesIO()
-        pickler = ModelPickler(file, self._shared, model)
-        pickler.dump(model)
-        self._model = file.getvalue()
-        self._columns = b""
+        self._model = self._columns = b""
+        self._capturing = self._capturing_steps(model)
+        self._packing: Iterator[None] = iter(())
+        self.capture(span_s)
 
-        writer = pickler.writer
-        partitions = writer.copy_objects(Partition, list(writer.linked.values()))
-        immutables = writer.keep(pickler.immutables.values())
-        lengths = [len(column) for column in writer.columns]
-        contents = _Contents(list(writer.linked), partitions, list(pickler.immutables), immutables, pickler.plans, lengths)
-        self._steps = self._packing_steps(contents, writer.columns)
+    def capture(self, span_s: float) -> None:
+        """Continue copying the model's state for about ``span_s`` seconds."""
+        _run_for(self._capturing, span_s)
 
     def pack(self, span_s: float) -> bool:
         """Continue pickling and compressing the checkpoint for about ``span_s`` seconds. Returns True when the work is complete."""
-        until_s = perf_counter() + span_s
-        for _ in self._steps:
-            if perf_counter() >= until_s:
-                break
+        self.capture(math.inf)
+        _run_for(self._packing, span_s)
         return self.size_bytes > 0
 
     def restore(self) -> ClusterModel:
@@ -76,12 +77,33 @@ class Checkpoint:
         self.pack(math.inf)
         contents, columns = self._unpack()
         reader = ColumnReader(columns)
-        reader.linked = dict(zip(contents.partition_ids, reader.read(contents.partitions), strict=True))
+        reader.linked = dict(zip(contents.partition_ids, chain.from_iterable(map(reader.read, contents.partitions)), strict=True))
         deferred = dict(zip(contents.immutable_ids, reader.read(contents.immutables), strict=True))
         for object_id, plan in contents.large_objects.items():
             deferred[object_id] = reader.read(plan)[0]
         model: ClusterModel = CheckpointUnpickler(_decompress(self._model), self._shared, deferred).load()
         return model
+
+    def _capturing_steps(self, model: ClusterModel) -> Iterator[None]:
+        file = io.BytesIO()
+        pickler = ModelPickler(file, self._shared, model)
+        pickler.dump(model)
+        self._model = file.getvalue()
+        writer = ColumnWriter(Partition)
+        large_objects = {}
+        for object_id, original in pickler.large_objects.items():
+            yield
+            large_objects[object_id] = writer.copy([original])
+        linked = list(writer.linked.values())
+        partitions: list[Plan] = []
+        for start in range(0, len(linked), PARTITIONS_PER_STEP):
+            yield
+            partitions.append(writer.copy_objects(Partition, linked[start : start + PARTITIONS_PER_STEP]))
+        immutables = writer.keep(pickler.immutables.values())
+        lengths = [len(column) for column in writer.columns]
+        contents = _Contents(list(writer.linked), partitions, list(pickler.immutables), immutables, large_objects, lengths)
+        self._packing = self._packing_steps(contents, writer.columns)
+        self.is_captured = True
 
     def _packing_steps(self, contents: _Contents, columns: list[list[Any]]) -> Iterator[None]:
         file = io.BytesIO()
@@ -108,6 +130,13 @@ class Checkpoint:
                 column += unpickler.load()
             columns.append(column)
         return contents, columns
+
+
+def _run_for(steps: Iterator[None], span_s: float) -> None:
+    until_s = perf_counter() + span_s
+    for _ in steps:
+        if perf_counter() >= until_s:
+            break
 
 
 def _intern_tuples(values: list[Any], interned: dict[type, dict[object, object]]) -> list[Any]:

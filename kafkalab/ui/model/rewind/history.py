@@ -9,6 +9,7 @@ The recording modules are not imported until the first telemetry arrives, which 
 
 from __future__ import annotations
 
+import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
@@ -56,7 +57,10 @@ DETAIL_AFTER_MS: Final = 5_000.0
 file opens, for ``DETAIL_AFTER_MS`` after each event, and while the cluster is unhealthy. A replay is never skimmed.
 """
 PACK_S: Final = 0.003
-"""The time budget per UI frame for compressing a checkpoint."""
+"""The time budget per UI frame for compressing a checkpoint, for each ``CAPTURED_AT_ONCE_MAX`` partitions."""
+CAPTURED_AT_ONCE_MAX: Final = 2_500
+"""A model with more partitions is captured over several UI frames, for about ``CAPTURE_S`` in each."""
+CAPTURE_S: Final = 0.08
 TICK_MS: Final = 0.01
 """The time between replayed events that arrived late in the same batch."""
 LATE_MS: Final = 5_000.0
@@ -129,6 +133,7 @@ class ModelHistory:
 
     def apply(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int, now_ms: float) -> ChangeSet:
         """Call :meth:`ClusterModel.apply` on the live model."""
+        self.continue_checkpoint(to_end=True)
         if self._noted:
             events, self._noted = [*self._noted, *events], []
         if self.recording is None:
@@ -169,6 +174,7 @@ class ModelHistory:
 
     def edit(self, edit: Edit) -> None:
         """Apply a change that did not come from telemetry to the live model. The change is also recorded, so that replays include it."""
+        self.continue_checkpoint(to_end=True)
         edit(self.live)
         if self.checkpoints:
             self.edits.append((self.end_ms, edit))
@@ -178,11 +184,24 @@ class ModelHistory:
         from kafkalab.ui.model.rewind.checkpoints import Checkpoint
 
         started_s = thread_time()
-        self.checkpoints.append(Checkpoint(self.live, self.end_ms))
+        span_s = CAPTURE_S if self.live.partition_count > CAPTURED_AT_ONCE_MAX else math.inf
+        self.checkpoints.append(Checkpoint(self.live, self.end_ms, span_s))
         self._checkpoint_cost_ms = (thread_time() - started_s) * 1000
         self._unpacked.append(self.checkpoints[-1])
         self._replay_s = 0.0
         self._trim()
+
+    def continue_checkpoint(self, *, to_end: bool = False) -> bool:
+        """Continue capturing a large model, and return whether there was anything left to do.
+
+        Any change of the model first finishes the capture. To stay responsive, hold telemetry back until this returns False.
+        """
+        if not self.checkpoints or self.checkpoints[-1].is_captured:
+            return False
+        started_s = thread_time()
+        self.checkpoints[-1].capture(math.inf if to_end else CAPTURE_S)
+        self._checkpoint_cost_ms += (thread_time() - started_s) * 1000
+        return True
 
     def _is_checkpoint_due(self) -> bool:
         gap_ms = self.end_ms - self.checkpoints[-1].at_ms if self.checkpoints else CHECKPOINT_GAP_MAX_MS
@@ -197,7 +216,8 @@ class ModelHistory:
         """Compress the next part of the oldest uncompressed checkpoint. The time budget grows with the number of queued checkpoints.
         Returns whether the checkpoint is now fully compressed.
         """
-        is_done = bool(self._unpacked) and self._unpacked[0].pack(PACK_S * len(self._unpacked))
+        span_s = PACK_S * len(self._unpacked) * max(self.live.partition_count / CAPTURED_AT_ONCE_MAX, 1)
+        is_done = bool(self._unpacked) and self._unpacked[0].pack(span_s)
         if is_done:
             del self._unpacked[0]
         return is_done

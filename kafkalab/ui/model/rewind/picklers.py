@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.zookeeper import ZnodeKey
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition
 from kafkalab.ui.model.core.trails import TrailColumns
-from kafkalab.ui.model.rewind.columns import ColumnWriter, Plan, is_immutable
+from kafkalab.ui.model.rewind.columns import is_immutable
 from kafkalab.ui.model.timeline.rows import LATE_MAX_MS, TimelineRows
 
 NAMES_MAX: Final = 50
@@ -97,14 +97,11 @@ class ModelPickler(SharingPickler):
 
     def __init__(self, file: io.BytesIO, shared: list[object], model: ClusterModel) -> None:
         super().__init__(file, shared)
-        self.writer = ColumnWriter(Partition)
-        self.plans: dict[int, Plan] = {}
-        """The copies of the large mutable objects, keyed by object id."""
+        self.large_objects: dict[int, object] = {}
+        """The large mutable objects, keyed by object id. They must be copied before the model changes."""
         self.immutables: dict[int, object] = {}
         """Large immutable objects that will be pickled later, keyed by object id. They do not need to be copied first."""
         self._topics = model.topics
-        self._originals: list[object] = []
-        """Keeps temporary objects alive, so that their ids are not reused."""
 
     def persistent_id(self, obj: Any) -> int | None:
         """Return the object's id if it will be pickled later, or None to pickle it now."""
@@ -113,11 +110,10 @@ class ModelPickler(SharingPickler):
             return None
         if is_immutable(kind):
             self.immutables[id(obj)] = obj
-        elif not self._is_large(obj):
+        elif self._is_large(obj):
+            self.large_objects[id(obj)] = obj
+        else:
             return None
-        elif id(obj) not in self.plans:
-            self.plans[id(obj)] = self.writer.copy([obj])
-            self._originals.append(obj)
         return id(obj)
 
     def _is_large(self, obj: Any) -> bool:

@@ -6,6 +6,7 @@ import gc
 import weakref
 from array import array
 from collections import deque
+from collections.abc import Callable
 from enum import Enum
 from functools import partial
 from types import FunctionType, MethodType
@@ -14,10 +15,12 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.levels import TopicKey
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition
 from kafkalab.ui.model.core.failover import Band
 from kafkalab.ui.model.core.trails import Trail
+from kafkalab.ui.model.rewind import checkpoints, history
 from kafkalab.ui.model.rewind.checkpoints import Checkpoint
 from kafkalab.ui.model.rewind.columns import ColumnReader, ColumnWriter
 from tests.support.window import telemetry_samples as samples
@@ -101,3 +104,37 @@ def test_trail_copies_are_independent() -> None:
     assert rows(past) == [(1, 10), (2, 99)] and rows(trail) == [(1, 10), (2, 20), (3, 30), (4, 40)]
     trail.add(5.0, 50)
     assert rows(trail) == [(3, 30), (4, 40), (5, 50)] and rows(untouched) == [(1, 10)] and untouched.rows_up_to(1, 1_000) == 1
+
+
+@pytest.fixture
+def capturing(monkeypatch: pytest.MonkeyPatch) -> history.ModelHistory:
+    """A history that has begun to capture its first checkpoint, in steps of two partitions."""
+    monkeypatch.setattr(history, "CAPTURED_AT_ONCE_MAX", 1)
+    monkeypatch.setattr(history, "CAPTURE_S", 0)
+    monkeypatch.setattr(checkpoints, "PARTITIONS_PER_STEP", 2)
+    recorded = history.ModelHistory(ClusterModel())
+    cluster = samples.SampleCluster()
+    recorded.apply(*cluster.drain(), cluster.now_ms)
+    return recorded
+
+
+def test_a_large_model_is_captured_in_steps(capturing: history.ModelHistory) -> None:
+    steps = 0
+    while capturing.continue_checkpoint():
+        steps += 1
+    assert steps >= capturing.live.partition_count / 2
+    assert outline(capturing.checkpoints[0].restore(), {}) == outline(capturing.live, {})
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda recorded: recorded.apply([], {TopicKey("orders"): None}, 0, recorded.end_ms + 1),
+        lambda recorded: recorded.edit(lambda model: model.topics.pop("orders")),
+    ],
+    ids=["apply", "edit"],
+)
+def test_a_change_waits_for_the_capture(capturing: history.ModelHistory, change: Callable[[history.ModelHistory], object]) -> None:
+    before = outline(capturing.live, {})
+    change(capturing)
+    assert outline(capturing.checkpoints[0].restore(), {}) == before
