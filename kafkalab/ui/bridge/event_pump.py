@@ -113,6 +113,9 @@ class EventPump(QObject):
     def pump_once(self) -> None:
         """Poll once."""
         self.meter.end_frame()
+        if isinstance(self.model, ModelHistory) and self.model.continue_checkpoint():
+            self._timer.setInterval(PUMP_INTERVAL_MS)
+            return
         started_s = time.thread_time()
         with self.meter.measure():
             events, levels, dropped = self._reader.drain(EVENTS_PER_FRAME_MAX)

@@ -53,6 +53,24 @@ def test_the_pump_applies_telemetry_to_the_model(qtbot: QtBot) -> None:
     assert len(seen) == 1, "nothing new, nothing told"
 
 
+def test_telemetry_waits_while_a_checkpoint_is_captured(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.model.rewind.history.CAPTURED_AT_ONCE_MAX", 1)
+    monkeypatch.setattr("kafkalab.ui.model.rewind.history.CAPTURE_S", 0)
+    hub = TelemetryHub()
+    history = ModelHistory(ClusterModel())
+    cluster = samples.SampleCluster()
+    pump = EventPump(hub.open_reader(), history, now_ms=lambda: cluster.now_ms)
+    fill(hub, cluster)
+    pump.pump_once()
+    cluster.delete_topic("orders")
+    fill(hub, cluster)
+    while not history.checkpoints[0].is_captured:
+        pump.pump_once()
+    assert "orders" in history.live.topics
+    pump.pump_once()
+    assert "orders" not in history.live.topics
+
+
 @pytest.mark.integration
 def test_notifications_that_queued_during_a_slow_poll_are_ignored(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
     clock = SimpleNamespace(thread_time=partial(next, count(step=0.1)), monotonic=lambda: 0.0)
