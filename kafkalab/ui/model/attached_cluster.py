@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from typing import Final
 
 from kafkalab.analysis.wording.contact import gap
 from kafkalab.analysis.wording.groups import group_in_state
@@ -25,6 +26,8 @@ from kafkalab.ui.model.diagnoses.health import Health, judge
 from kafkalab.ui.model.state.polled_rates import PolledRates
 from kafkalab.ui.theme.formats import UNKNOWN
 
+_LOADED_PARTS: Final = frozenset({Part.TOPICS, Part.PARTITIONS, Part.REPLICAS})
+
 
 class AttachedModel(ClusterModel):
     """A cluster model that receives its updates from :mod:`kafkalab.lab.attached.poller`."""
@@ -36,7 +39,7 @@ class AttachedModel(ClusterModel):
         """The last successful poll."""
         self.loss: ContactLost | None = None
         """Why the cluster is currently unreachable."""
-        self._rates = PolledRates()
+        self._rates = PolledRates(self.topics)
         self._timeline.voice.cluster = attachment.address
         self._event_handlers = {**self._event_handlers, ContactMade: self._on_connected, ContactLost: self._on_connection_lost}
         self._event_writers[NodeSighted] = self._add_presence_row
@@ -55,8 +58,15 @@ class AttachedModel(ClusterModel):
         return max(self.now_ms - read_ms, 0.0)
 
     def apply(self, events: Iterable[ev.Event], levels: Mapping[lv.LevelKey, lv.Level | None], dropped: int, now_ms: float) -> ChangeSet:
+        self._rates.catch_up(key.topic for key in levels if isinstance(key, lv.ReplicaKey))
+        is_first = self.contact is None
         change = super().apply(events, levels, dropped, now_ms)
-        self._rates.sample(self._replicas.moving_partitions())
+        # A large cluster's topics arrive in portions before the first contact. Views would rebuild all of them for each portion.
+        if self.contact is None and self.topics:
+            change.parts -= {*_LOADED_PARTS, Part.RATES}
+        elif self.contact is not None and is_first:
+            change.add(replace(self.jump(), parts=set(_LOADED_PARTS)))
+        self._rates.sample()
         for group_id in change.groups & self.groups.keys():
             self.groups[group_id].since_ms = 0.0  # the time of the state change is unknown
         return change

@@ -18,6 +18,7 @@ from kafkalab.lab.attached.poller import Clocks, Poller
 from kafkalab.lab.attached.rounds import Round
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
+from kafkalab.ui.model.core.changes import ChangeSet
 
 BROKERS = (1, 2, 3)
 PARTITIONS = 4
@@ -32,6 +33,7 @@ class Sent(NamedTuple):
 class Update(NamedTuple):
     gauges: int
     cpu_s: float
+    change: ChangeSet
 
 
 class SyntheticClient(KafkaClient):
@@ -139,8 +141,8 @@ class SyntheticAttachment:
     def update_model(self) -> None:
         events, levels, dropped = self.reader.drain()
         began_s = time.thread_time()
-        self.model.apply(events, levels, dropped, self.client.now_s * 1000)
-        self.updates.append(Update(len(levels), time.thread_time() - began_s))
+        change = self.model.apply(events, levels, dropped, self.client.now_s * 1000)
+        self.updates.append(Update(len(levels), time.thread_time() - began_s, change))
 
     def run(self, seconds: float) -> float:
         """Let time pass, and return the requests per second."""

@@ -10,6 +10,7 @@ import pytest
 from kafkalab.app.attached_focus import focus_of
 from kafkalab.client.tally import RequestTally
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HealthLevel
 from kafkalab.ui.model.freshness import missing_data, stale_age_ms
@@ -154,3 +155,34 @@ def test_the_first_round_reaches_the_window_in_portions(monkeypatch: pytest.Monk
     assert max(update.gauges for update in attached.updates) <= 60
     assert len(attached.model.topics) == 12
     assert attached.model.health.level is HealthLevel.HEALTHY
+
+
+def test_views_hear_of_the_first_topics_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.lab.attached.state.PORTION", 50)
+    attached = SyntheticAttachment()
+    attached.run(1)
+    assert [len(update.change.topics) for update in attached.updates if Part.TOPICS in update.change] == [12]
+
+
+@pytest.mark.parametrize("partitions", [4, 8, 48])
+def test_rates_are_exact_when_their_samples_are_spread_out(partitions: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.model.state.polled_rates.SAMPLED_AT_ONCE_MAX", partitions)
+    attached = SyntheticAttachment()
+    attached.run(30)
+    rates = [partition.records.rate for topic in attached.model.topics.values() for partition in topic.partitions.values()]
+    assert rates == pytest.approx([RECORDS_PER_S] * 48, rel=0.1)
+
+
+def test_one_update_samples_a_limited_number_of_rates(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.model.state.polled_rates.SAMPLED_AT_ONCE_MAX", 20)
+    attached = SyntheticAttachment()
+    has_rate = []
+    for _ in range(100):
+        attached.client.now_s += attached.poller.step()
+        attached.update_model()
+        has_rate = [bool(topic.partitions[0].records.rate) for topic in attached.model.topics.values()]
+        if any(has_rate):
+            break
+    assert sum(has_rate) == 5
+    attached.update_model()
+    assert sum(bool(topic.partitions[0].records.rate) for topic in attached.model.topics.values()) == 10

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Mapping
 from copy import copy
+from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.membership import ContactMade
-from kafkalab.ui.model.core.entities import Partition
+from kafkalab.ui.model.core.entities import Topic
+
+SAMPLED_AT_ONCE_MAX: Final = 4_000
 
 
 class _ReadTimes:
@@ -30,31 +33,71 @@ class _ReadTimes:
         return 0.0 if earlier_ms < 0 else self._some_ms.get(name, self._all_ms) - earlier_ms
 
 
-class PolledRates:
-    """Samples each counter over the time between two of its reads. Over any other interval, a rate would jump between 0 and too much."""
+class _Reads(NamedTuple):
+    """When the offsets of each topic, and the sizes on each broker, were last read."""
 
-    def __init__(self) -> None:
-        self._topics = _ReadTimes()
-        self._brokers = _ReadTimes()
-        self._sampled_topics = _ReadTimes()
-        self._sampled_brokers = _ReadTimes()
-        self._has_news = False
+    topics: _ReadTimes
+    brokers: _ReadTimes
+
+
+class _Interval(NamedTuple):
+    start: _Reads
+    end: _Reads
+
+
+class PolledRates:
+    """Samples each counter over the time between two of its reads. Over any other interval, a rate would jump between 0 and too much.
+
+    In a large cluster, the samples of one round are spread over several updates of the model.
+    """
+
+    def __init__(self, topics: Mapping[str, Topic]) -> None:
+        self._topics = topics
+        self._reads = _Reads(_ReadTimes(), _ReadTimes())
+        self._rounds: list[ContactMade] = []
+        self._due: dict[str, _Interval] = {}
+        """The topics whose counters are yet to be sampled."""
 
     def note_round(self, contact: ContactMade) -> None:
         """Record what a round of polling has read."""
-        self._topics.note(contact.topics_read, contact.at_ms)
-        self._brokers.note(contact.sizes_read, contact.at_ms)
-        self._has_news = True
+        self._rounds.append(contact)
 
-    def sample(self, partitions: Iterable[Partition]) -> None:
-        """Sample the counters that were read since the last call."""
-        if not self._has_news:
-            return
-        for partition in partitions:
-            if (span_ms := self._topics.span_ms(partition.topic, self._sampled_topics)) > 0:
-                partition.records.sample(span_ms)
-            if (span_ms := self._brokers.span_ms(partition.leader, self._sampled_brokers)) > 0:
+    def catch_up(self, names: Iterable[str]) -> None:
+        """Take the samples that are due for these topics. Call this before their counters change."""
+        for name in self._due.keys() & names if self._due else ():
+            self._sample_topic(name)
+
+    def sample(self) -> None:
+        """Sample the counters that have been read, for about ``SAMPLED_AT_ONCE_MAX`` partitions."""
+        if self._rounds:
+            self._schedule()
+        count = 0
+        for name in list(self._due):
+            count += self._sample_topic(name)
+            if count >= SAMPLED_AT_ONCE_MAX:
+                break
+
+    def _schedule(self) -> None:
+        reads = _Reads(copy(self._reads.topics), copy(self._reads.brokers))
+        names: set[str] = set()
+        for contact in self._rounds:
+            reads.topics.note(contact.topics_read, contact.at_ms)
+            reads.brokers.note(contact.sizes_read, contact.at_ms)
+            names.update(self._topics if contact.topics_read is None or contact.sizes_read != () else contact.topics_read)
+        self.catch_up(names)
+        self._due |= dict.fromkeys(sorted(names), _Interval(self._reads, reads))
+        self._reads = reads
+        self._rounds = []
+
+    def _sample_topic(self, name: str) -> int:
+        """Sample a topic's partitions, and return their number."""
+        start, end = self._due.pop(name)
+        if (topic := self._topics.get(name)) is None:
+            return 0
+        topic_span_ms = end.topics.span_ms(name, start.topics)
+        for partition in topic.partitions.values():
+            if topic_span_ms > 0 and not partition.records.is_idle:
+                partition.records.sample(topic_span_ms)
+            if not partition.appended.is_idle and (span_ms := end.brokers.span_ms(partition.leader, start.brokers)) > 0:
                 partition.appended.sample(span_ms)
-        self._sampled_topics = copy(self._topics)
-        self._sampled_brokers = copy(self._brokers)
-        self._has_news = False
+        return len(topic.partitions)

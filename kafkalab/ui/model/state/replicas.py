@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
@@ -28,7 +26,7 @@ class ReplicaReports:
         self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # cached, because brokers send these log details only when they change
         self._unplaced_segments: dict[lv.SegmentsKey, lv.SegmentsLevel] = {}
         self._older: dict[lv.SegmentsKey, tuple[lv.SegmentFacts, ...]] = {}
-        self._moving: set[TopicPartition] = set()  # partitions that currently have traffic
+        self._moving: set[TopicPartition] = set()  # partitions that currently have traffic; see PolledRates for an attached cluster
 
     def apply_levels(self, levels: LevelChanges, now_ms: float, change: ChangeSet) -> None:
         """Apply replica updates first, and then the updates to segments and other log details."""
@@ -77,6 +75,7 @@ class ReplicaReports:
         if level.is_leader and key.node_id == partition.leader:
             moved = level.high_watermark != replica.high_watermark
             if not self._nodes.are_polled:
+                self._moving.add(tp)
                 self._partitions.commits.update(partition, moved, level, now_ms)
                 if partition.silent:
                     self._partitions.refresh_wait(partition, now_ms)
@@ -89,7 +88,6 @@ class ReplicaReports:
                 self._transactions.stable_offset_reported(partition, level, now_ms, change)
             partition.records.update(max(level.log_end_offset, level.high_watermark), may_shrink=self._nodes.are_polled)
             partition.appended.update(level.size_bytes, may_shrink=True)
-            self._moving.add(tp)
         replica.leader_epoch, replica.believed_isr = level.leader_epoch, level.isr
         replica.log_start_offset, replica.log_end_offset = level.log_start_offset, level.log_end_offset
         replica.high_watermark, replica.size_bytes, replica.segments = level.high_watermark, level.size_bytes, level.segments
@@ -129,15 +127,10 @@ class ReplicaReports:
 
     def sample(self, span_ms: float) -> None:
         """Take a sample of each partition's rate metrics."""
-        for partition in self.moving_partitions():
-            partition.records.sample(span_ms)
-            partition.appended.sample(span_ms)
-
-    def moving_partitions(self) -> Iterator[Partition]:
-        """Yield the partitions whose rates need sampling. Those that are idle afterward are left out from then on."""
         for tp in list(self._moving):
             partition = self._partitions.find(*tp)
             if partition is not None:
-                yield partition
+                partition.records.sample(span_ms)
+                partition.appended.sample(span_ms)
             if partition is None or (partition.records.is_idle and partition.appended.is_idle):
                 self._moving.discard(tp)
