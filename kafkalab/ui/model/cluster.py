@@ -149,6 +149,8 @@ class ClusterModel:
         self.nodes: Final = self._nodes.by_id
         self.topics: Final = self._partitions.topics  # keyed by topic name
         self.under_replicated: Final = self._partitions.under_replicated
+        self.out_of_sync: Final = self._partitions.out_of_sync
+        self.unreplicated: Final = self._partitions.unreplicated
         self.leaderless: Final = self._partitions.leaderless
         self.waiting: Final = self._partitions.waiting  # partitions that have a leader but block acks=all writes
         self.groups: Final = self._groups.groups  # keyed by group id

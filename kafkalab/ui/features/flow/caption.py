@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Sequence, Set
 from enum import Enum, auto
+from functools import cached_property
 from typing import Final, NamedTuple
 
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition
@@ -57,8 +60,20 @@ class Subject:
         self.now_ms = now_ms
         self.is_project = not names
         self.topics = {topic.name: topic for topic in ([cluster.topics[name] for name in names] or cluster.user_topics)}
-        self.partitions = [partition for topic in self.topics.values() for partition in topic.sorted_partitions]
-        self.troubled = [each for each in self.partitions if len(each.isr) < len(each.replica_ids) or each.is_leaderless or each.waits]
+        self.troubled = self.shown_of(cluster.out_of_sync | cluster.leaderless | cluster.waiting)
+
+    @cached_property
+    def partitions(self) -> list[Partition]:
+        """All partitions on screen. There can be many thousands, so a healthy cluster's caption does without them."""
+        return [partition for topic in self.topics.values() for partition in topic.sorted_partitions]
+
+    def shown_of(self, names: Set[TopicPartition]) -> list[Partition]:
+        """Return those of the named partitions that are on screen, in the diagram's order."""
+        numbers: defaultdict[str, list[int]] = defaultdict(list)
+        for name in names:
+            numbers[name.topic].append(name.partition)
+        topics = (topic for name, topic in self.topics.items() if name in numbers)
+        return [topic.partitions[number] for topic in topics for number in sorted(numbers[topic.name])]
 
     def name_of(self, partitions: Sequence[Partition]) -> str:
         """Name partitions as the diagram does, for use inside a sentence."""

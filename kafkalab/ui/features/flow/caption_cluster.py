@@ -281,17 +281,17 @@ def broker_back(subject: Subject) -> Caption | None:
 
 def healthy(subject: Subject) -> Caption:
     """Say what the displayed topics can survive."""
-    if not subject.partitions:
+    if not any(topic.partitions for topic in subject.topics.values()):
         return Caption(CaptionKind.HEALTHY, tr("There are no topics yet."))
     if subject.troubled:
         text = tr("Not every replica of {partitions} is in sync.").format(partitions=subject.name_of(subject.troubled))
         return Caption(CaptionKind.CATCHING_UP, text, Tone.WARN)
     if len(subject.topics) == 1:
         state = tr("Every partition of {topic} has a leader (★), and all replicas are in sync.")
-        state = state.format(topic=short_name(subject.partitions[0].topic))
+        state = state.format(topic=short_name(next(iter(subject.topics))))
     else:
         state = tr("Every partition has a leader, and all replicas are in sync.")
-    if alone := [partition for partition in subject.partitions if len(partition.replica_ids) == 1]:
+    if alone := subject.shown_of(subject.cluster.unreplicated):
         outlook = tr("There is no follower to take over {partitions} if a broker fails.").format(partitions=subject.name_of(alone))
     else:
         outlook = tr("If a leader's broker fails, a follower takes over.")

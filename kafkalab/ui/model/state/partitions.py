@@ -62,6 +62,8 @@ class Partitions:
         self.under_replicated: set[TopicPartition] = set()
         self.leaderless: set[TopicPartition] = set()
         self.waiting: set[TopicPartition] = set()  # partitions on which acks=all writes are blocked even though there is a leader
+        self.out_of_sync: set[TopicPartition] = set()  # like under_replicated, but replicas that are being added count too
+        self.unreplicated: set[TopicPartition] = set()  # partitions with a single replica
         self.hosted: dict[int, set[TopicPartition]] = {}  # keyed by broker id
         self.commits = Commits()
         self.unassigned: dict[lv.ReplicaKey, Replica] = {}
@@ -162,7 +164,7 @@ class Partitions:
         self._unassign_replicas(partition, partition.replica_ids)
         del self.topics[name].partitions[number]
         self.count -= 1
-        for names in (self.under_replicated, self.leaderless, self.waiting):
+        for names in (self.under_replicated, self.out_of_sync, self.unreplicated, self.leaderless, self.waiting):
             names.discard(tp)
         self._unconfirmed.pop(tp, None)
         self.commits.forget(tp)
@@ -384,6 +386,8 @@ class Partitions:
         partition.silent = silent_members(partition, self._faults)
         tp = partition.topic_partition
         _set_membership(self.under_replicated, tp, partition.is_under_replicated)
+        _set_membership(self.out_of_sync, tp, len(partition.isr) < len(partition.replica_ids))
+        _set_membership(self.unreplicated, tp, len(partition.replica_ids) == 1)
         _set_membership(self.leaderless, tp, partition.is_leaderless)
         _set_membership(self.waiting, tp, partition.waits)
         self.refresh_wait(partition, at_ms)

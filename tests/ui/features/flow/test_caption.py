@@ -305,3 +305,11 @@ def test_in_zookeeper_mode_the_brokers_are_the_candidates_for_controller(scene: 
     SampleZooKeeperCluster(topics=TOPICS).run(scene.model, 2_000)
     chips = [target.link.node_id for target in scene.strip(640).targets if target.link.kind is LinkKind.NODE and target.action is None]
     assert chips == [1, 2, 3]
+
+
+def test_a_healthy_caption_does_not_list_the_partitions() -> None:
+    scene = Scene()
+    scene.run(RECENT_MS)
+    subject = Subject(scene.model, ["orders"], scene.model.now_ms)
+    assert captions_of(subject)[0].kind is CaptionKind.HEALTHY
+    assert "partitions" not in vars(subject)
