@@ -61,5 +61,6 @@ def fold_names(names: Collection[str], start: int = 0) -> list[Branch | str]:
 
 def _shared_prefix(names: list[str], separators: str) -> str:
     """Return the longest common prefix that ends with a separator and is shorter than every name."""
-    shared = names[0][: min(shared_length(names[0], name[:-1]) for name in names)]
+    stems = [name[:-1] for name in names]
+    shared = names[0][: shared_length(min(stems), max(stems))]
     return shared[: max(map(shared.rfind, separators)) + 1]

@@ -1,13 +1,16 @@
 """The sidebar's tree model. It lists the cluster with its nodes, each application with its groups, and each topic with its partitions.
 
 Each update compares the desired rows with the existing rows. Rows that remain keep their index, which preserves their selection and
-expansion state.
+expansion state. A large cluster has thousands of rows that are never seen. A topic's partition rows are therefore built only when they are
+asked for, and the state of a partition or a group is followed only once a view has read its row.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+import math
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import chain, groupby
 from typing import Any, Final
 
 from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, Qt
@@ -44,6 +47,7 @@ from kafkalab.ui.theme.formats import format_count
 
 NODES, CLIENTS, TOPICS = range(3)
 _NAMED: Final = frozenset({LinkKind.TOPIC, LinkKind.GROUP, LinkKind.APPLICATION})
+_ROW_FLAGS: Final = Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable
 
 
 @dataclass(slots=True, eq=False)
@@ -52,10 +56,8 @@ class _Item:
     parent: _Item | None
     row: int
     children: list[_Item] = field(default_factory=list)
-    is_stale: bool = False
-    """Whether the row's display data needs to be rebuilt. Partition rows are rebuilt lazily, because there may be thousands of them and
-    only a few are visible.
-    """
+    has_unbuilt_children: bool = False
+    """Whether this is a topic whose partition rows nobody has asked for yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +89,11 @@ class SidebarModel(QAbstractItemModel):
         self._show_internal = False
         self._filter = ""
         self._no_leader = cluster.no_leader
+        self._listed_topics: list[tuple[str, int, bool]] = []
+        self._unfolded: set[_Item] = set()
+        """The topics whose partition rows have been built."""
+        self._followed: set[_Item] = set()
+        """The partitions and groups whose rows have been read."""
         self._root = _Item(Face(Link.cluster(), ""), None, 0)
         self._root.children = [_Item(Face(top_level.link, top_level.title), self._root, row) for row, top_level in enumerate(places)]
         self._by_link = {item.face.key: item for item in self._root.children}
@@ -110,7 +117,7 @@ class SidebarModel(QAbstractItemModel):
     def rows_to_expand(self) -> list[QModelIndex]:
         """Return the rows that must be expanded to show the filter's matches."""
         sections = [self._root.children[TOPICS], self._root.children[CLIENTS]] if self._filter else []
-        parents = (item for section in sections for item in _descendants(section) if item.children)
+        parents = (item for section in sections for item in _descendants(section) if item.children or item.has_unbuilt_children)
         return [self._index(item) for item in parents if isinstance(item.face.key, Folder) or not self._matches(item.face.key.name)]
 
     def key_of(self, index: Index) -> Link | Folder:
@@ -139,10 +146,10 @@ class SidebarModel(QAbstractItemModel):
         """Update the rows affected by the given model changes."""
         if changes.touches(Part.NODES, Part.QUORUM, Part.FAULTS):
             self._sync_nodes(now_ms)
-        if Part.TOPICS in changes or self._cluster.no_leader is not self._no_leader:
+        if Part.TOPICS in changes:
             self._sync_topics()
-        elif Part.PARTITIONS in changes:
-            self._touch_partitions(changes)
+        elif Part.PARTITIONS in changes or self._cluster.no_leader is not self._no_leader:
+            self._sync_partitions()
         if changes.touches(Part.GROUPS, Part.APPLICATIONS):
             self._sync_applications()
 
@@ -156,9 +163,7 @@ class SidebarModel(QAbstractItemModel):
             self._set_display_data(self._by_link[place.link], Face(place.link, place.title, remark=remark))
             if place.rows is not None:
                 self._sync(self._by_link[place.link], [Face(child.link, child.title, child.glyph) for child in place.rows()])
-        for group in self._cluster.groups.values():
-            if (item := self._by_link.get(group.link)) is not None:
-                self._set_display_data(item, group_face(group).without_prefix(item.face.hidden_prefix))
+        self._update_followed(LinkKind.GROUP)
         for application in self._cluster.applications.values():
             if (item := self._by_link.get(application.link)) is not None:
                 self._set_display_data(item, application_face(self._cluster, application, hides_status=self.hides_status))
@@ -171,6 +176,8 @@ class SidebarModel(QAbstractItemModel):
             return QModelIndex()
         item = self._by_link.get(link)
         if item is None and (partition := link.topic_partition) is not None:
+            if (topic := self._by_link.get(Link.topic(partition.topic))) is not None:
+                self.fetchMore(self._index(topic))
             item = self._by_link.get(Link.of_partition(partition.topic, partition.partition))
         return QModelIndex() if item is None else self._index(item)
 
@@ -182,36 +189,45 @@ class SidebarModel(QAbstractItemModel):
         self._sync_tree(self._root.children[NODES], node_rows(self._cluster, now_ms))
 
     def _sync_topics(self) -> None:
+        topics = (topic for topic in self._cluster.topics.values() if self._show_internal or not topic.internal)
+        shown = [topic for topic in topics if self._matches(topic.name) or self._matching_partitions(topic)]
+        listed = [(topic.name, topic.colour, topic.internal) for topic in shown]
+        if listed != self._listed_topics:
+            self._listed_topics = listed
+            self._sync_tree(self._root.children[TOPICS], topic_rows(shown))
+        self._sync_partitions()
+
+    def _matching_partitions(self, topic: Topic) -> list[Partition]:
+        return [partition for partition in topic.sorted_partitions if self._matches(str(partition.topic_partition))]
+
+    def _partition_faces(self, item: _Item) -> list[Face]:
+        topic = self._cluster.topics.get(item.face.key.name)
+        partitions = [] if topic is None else self._matching_partitions(topic)
+        return [Face(partition.link, str(partition.topic_partition)) for partition in partitions]
+
+    def _sync_partitions(self) -> None:
         self._no_leader = self._cluster.no_leader
-        shown: list[tuple[Topic, list[Partition]]] = []
-        for topic in self._cluster.topics.values():
-            if not self._show_internal and topic.internal:
-                continue
-            partitions = topic.sorted_partitions
-            if not self._matches(topic.name):
-                partitions = [partition for partition in partitions if self._matches(str(partition.topic_partition))]
-                if not partitions:
-                    continue
-            shown.append((topic, partitions))
-        self._sync_tree(self._root.children[TOPICS], topic_rows([topic for topic, _ in shown]))
-        for topic, partitions in shown:
-            item = self._by_link[topic.link]
-            # Without a filter, the number of partitions says which they are.
-            if self._filter or len(item.children) != len(partitions):
-                self._sync(item, [Face(partition.link, str(partition.topic_partition)) for partition in partitions])
-            self._mark_partitions_stale(item)
+        for item in list(self._unfolded):
+            faces = self._partition_faces(item)
+            if [face.key for face in faces] != [child.face.key for child in item.children]:
+                self._sync(item, faces)
+        self._update_followed(LinkKind.PARTITION)
 
-    def _touch_partitions(self, changes: ChangeSet) -> None:
-        for name in {tp.topic for tp in changes.partitions}:
-            if (item := self._by_link.get(Link.topic(name))) is not None:
-                self._mark_partitions_stale(item)
+    def _update_followed(self, kind: LinkKind) -> None:
+        for item in [item for item in self._followed if _kind_of(item) is kind]:
+            self._set_display_data(item, self._current_face(item))
 
-    def _mark_partitions_stale(self, topic: _Item) -> None:
-        for item in topic.children:
-            if not item.is_stale:
-                item.is_stale = True
-                index = self._index(item)
-                self.dataChanged.emit(index, index)
+    def _current_face(self, item: _Item) -> Face:
+        """Return the display data of a partition or a group, as the cluster model has it now."""
+        link = item.face.key
+        assert isinstance(link, Link) and item.parent is not None
+        if link.kind is LinkKind.GROUP:
+            group = self._cluster.groups.get(link.name)
+            return item.face if group is None else group_face(group).without_prefix(item.face.hidden_prefix)
+        partition = self._cluster.partition(link.name, link.partition)
+        if partition is None:
+            return item.face
+        return partition_face(partition, self._no_leader).without_prefix(item.parent.face.hidden_prefix)
 
     def _sync_applications(self) -> None:
         self._sync_tree(self._root.children[CLIENTS], application_rows(self._cluster, self._matches, hides_status=self.hides_status))
@@ -224,43 +240,37 @@ class SidebarModel(QAbstractItemModel):
 
     def _sync(self, parent: _Item, faces: Sequence[Face]) -> None:
         """Update the children of ``parent`` to match ``faces``, touching as few rows as possible."""
-        wanted = {face.key for face in faces}
-        position = len(parent.children) - 1
-        while position >= 0:
-            if parent.children[position].face.key not in wanted:
-                self._remove(parent, position)
-            position -= 1
-        if faces and not parent.children:
-            self._insert(parent, 0, faces)
-            return
-        existing = {child.face.key: child for child in parent.children}
-        for row, face in enumerate(faces):
-            old = existing.pop(face.key, None)
-            if row < len(parent.children) and parent.children[row].face.key == face.key:
-                self._set_display_data(parent.children[row], face)
-                continue
-            # The row is either new or has moved. If it has moved, remove it from its old position first.
-            if old is not None:
-                self._remove(parent, old.row)
-            self._insert(parent, row, [face])
+        old_rows = {child.face.key: child.row for child in parent.children}
+        kept = _in_order([face.key for face in faces if face.key in old_rows], old_rows)
+        for rows in reversed(_runs([child.face.key not in kept for child in parent.children])):
+            self._remove(parent, rows)
+        for rows in _runs([face.key not in kept for face in faces]):
+            self._insert(parent, rows.start, faces[rows.start : rows.stop])
+        for child, face in zip(parent.children, faces, strict=True):
+            self._set_display_data(child, face)
 
     def _insert(self, parent: _Item, row: int, faces: Sequence[Face]) -> None:
         self.beginInsertRows(self._index(parent), row, row + len(faces) - 1)
         items = [_Item(face, parent, row) for face in faces]
+        for item in items:
+            item.has_unbuilt_children = _kind_of(item) is LinkKind.TOPIC
         parent.children[row:row] = items
         for later in range(row, len(parent.children)):
             parent.children[later].row = later
         self._by_link.update((item.face.key, item) for item in items)
         self.endInsertRows()
 
-    def _remove(self, parent: _Item, row: int) -> None:
-        self.beginRemoveRows(self._index(parent), row, row)
-        gone = parent.children.pop(row)
-        for later in range(row, len(parent.children)):
+    def _remove(self, parent: _Item, rows: range) -> None:
+        self.beginRemoveRows(self._index(parent), rows.start, rows.stop - 1)
+        gone = parent.children[rows.start : rows.stop]
+        del parent.children[rows.start : rows.stop]
+        for later in range(rows.start, len(parent.children)):
             parent.children[later].row = later
-        for item in (gone, *_descendants(gone)):
+        for item in chain(gone, *map(_descendants, gone)):
             if self._by_link.get(item.face.key) is item:
                 del self._by_link[item.face.key]
+            self._unfolded.discard(item)
+            self._followed.discard(item)
         self.endRemoveRows()
 
     def _set_display_data(self, item: _Item, face: Face) -> None:
@@ -294,20 +304,32 @@ class SidebarModel(QAbstractItemModel):
     def rowCount(self, parent: Index = NO_PARENT) -> int:
         return len(self._item(parent).children)
 
+    def hasChildren(self, parent: Index = NO_PARENT) -> bool:
+        item = self._item(parent)
+        return item.has_unbuilt_children or bool(item.children)
+
+    def canFetchMore(self, parent: Index) -> bool:
+        return self._item(parent).has_unbuilt_children
+
+    def fetchMore(self, parent: Index) -> None:
+        item = self._item(parent)
+        if item.has_unbuilt_children:
+            item.has_unbuilt_children = False
+            self._unfolded.add(item)
+            self._sync(item, self._partition_faces(item))
+
     def columnCount(self, parent: Index = NO_PARENT) -> int:
         return 1
 
     def flags(self, index: Index) -> Qt.ItemFlag:
-        if not index.isValid():
-            return Qt.ItemFlag.NoItemFlags
-        return Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable
+        return _ROW_FLAGS if index.isValid() else Qt.ItemFlag.NoItemFlags
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         item = self._item(index)
         link = item.face.key if isinstance(item.face.key, Link) else None
-        if item.is_stale and link is not None and (partition := self._cluster.partition(link.name, link.partition)) is not None:
-            prefix = self._item(index.parent()).face.hidden_prefix
-            item.face, item.is_stale = partition_face(partition, self._no_leader).without_prefix(prefix), False
+        if item not in self._followed and _kind_of(item) in (LinkKind.PARTITION, LinkKind.GROUP):
+            self._followed.add(item)
+            item.face = self._current_face(item)
         face = item.face
         if role == Qt.ItemDataRole.DisplayRole:
             return face.text
@@ -331,6 +353,33 @@ class SidebarModel(QAbstractItemModel):
         if role == ColourRole:
             return face.colour
         return None
+
+
+def _in_order(keys: Sequence[Link | Folder], old_rows: Mapping[Link | Folder, int]) -> set[Link | Folder]:
+    """Return the rows that can stay in place. A row that has overtaken another must be removed and inserted again."""
+    kept = set()
+    next_row = math.inf
+    for key in reversed(keys):
+        if old_rows[key] < next_row:
+            kept.add(key)
+            next_row = old_rows[key]
+    return kept
+
+
+def _runs(flags: Sequence[bool]) -> list[range]:
+    """Return the positions of each run of true values."""
+    runs = []
+    start = 0
+    for flag, run in groupby(flags):
+        stop = start + len(list(run))
+        if flag:
+            runs.append(range(start, stop))
+        start = stop
+    return runs
+
+
+def _kind_of(item: _Item) -> LinkKind | None:
+    return item.face.key.kind if isinstance(item.face.key, Link) else None
 
 
 def _descendants(item: _Item) -> Iterator[_Item]:

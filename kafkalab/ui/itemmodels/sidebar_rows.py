@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from kafkalab.ui.itemmodels.name_folding import SEPARATORS, UNFOLDED_MAX, Branch, fold_names
@@ -31,8 +30,7 @@ class Folder(NamedTuple):
     name: str
 
 
-@dataclass(frozen=True, slots=True)
-class Face:
+class Face(NamedTuple):
     """The data needed to display a sidebar row."""
 
     key: Link | Folder
@@ -50,7 +48,7 @@ class Face:
         """Shorten the label of a row inside a folder by removing the prefix that the folder already shows. The row's icon is removed too,
         because the indentation leaves little room.
         """
-        return replace(self, text=self.text.removeprefix(prefix), hidden_prefix=prefix, glyph="") if prefix else self
+        return self._replace(text=self.text.removeprefix(prefix), hidden_prefix=prefix, glyph="") if prefix else self
 
 
 class Row(NamedTuple):
@@ -85,7 +83,7 @@ def node_rows(cluster: ClusterModel, now_ms: float) -> list[Row]:
 
 def topic_rows(topics: Sequence[Topic]) -> list[Row]:
     """Build the topic rows, with internal topics last. Partition rows are added separately."""
-    internal = [Row(_topic_face(topic)) for topic in sorted(topics, key=lambda topic: topic.name) if topic.internal]
+    internal = [Row(_topic_face(topic)) for topic in sorted((topic for topic in topics if topic.internal), key=lambda topic: topic.name)]
     return _folded(LinkKind.TOPIC, {topic.name: _topic_face(topic) for topic in topics if not topic.internal}, {}) + internal
 
 
@@ -192,14 +190,14 @@ def _with_faults(cluster: ClusterModel, face: Face, node: Node) -> Face:
     """Add network and clock faults to a node's row, because the node's state may not reflect these faults."""
     if node.clock_offset_s and not node.is_down:
         tip = tr("clock: {offset}").format(offset=describe_offset(node.clock_offset_s))
-        face = replace(face, remark=_joined(face.remark, tr("clock")), tone=Tone.WARN if face.tone is Tone.TEXT else face.tone, tip=tip)
+        face = face._replace(remark=_joined(face.remark, tr("clock")), tone=Tone.WARN if face.tone is Tone.TEXT else face.tone, tip=tip)
     cuts = sum(link.is_cut for link in cluster.faults.of(node.node_id))
     if not cuts or node.is_down:
         return face
     # Isolating a node also cuts one network link on each of its peers. Highlight only the isolated node, not its peers.
     isolated = 2 * cuts > len(cluster.nodes) - 1
     tone = Tone.WARN if face.tone is Tone.TEXT and isolated else face.tone
-    return replace(face, remark=_joined(face.remark, trn("{n} link cut", "{n} links cut", cuts)), tone=tone)
+    return face._replace(remark=_joined(face.remark, trn("{n} link cut", "{n} links cut", cuts)), tone=tone)
 
 
 def _joined(*parts: str) -> str:

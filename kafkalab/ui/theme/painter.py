@@ -41,12 +41,16 @@ class TextDelegate(QStyledItemDelegate):
     def displayText(self, value: Any, locale: QLocale | QLocale.Language) -> str:
         return visible(value) if isinstance(value, str) else super().displayText(value, locale)
 
+    def tip_of(self, index: QModelIndex | QPersistentModelIndex) -> str:
+        """Return an item's tooltip."""
+        return str(index.data(Qt.ItemDataRole.ToolTipRole) or "")
+
     def helpEvent(
         self, event: QHelpEvent, view: QAbstractItemView, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> bool:
         if event.type() != QEvent.Type.ToolTip:
             return super().helpEvent(event, view, option, index)
-        text = str(index.data(Qt.ItemDataRole.ToolTipRole) or "")
+        text = self.tip_of(index)
         show_tip(event.globalPos(), text, view.viewport(), option.rect)
         event.setAccepted(bool(text))
         return bool(text)

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from unittest.mock import Mock
+
 import pytest
 from PySide6.QtCore import QEvent, QModelIndex, QPoint, Qt
 from PySide6.QtGui import QFocusEvent, QFont, QFontMetrics
@@ -11,14 +14,17 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.ui.itemmodels import sidebar
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.itemmodels.name_folding import Branch, fold_names
 from kafkalab.ui.itemmodels.roles import GlyphRole, LinkRole, RemarkRole, ToneRole
 from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, Place, SidebarModel
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.ranking.ranked_list import RankedList
+from kafkalab.ui.shell.frame import sidebar_section
 from kafkalab.ui.shell.frame.sidebar import Sidebar
 from kafkalab.ui.shell.frame.sidebar_section import fit_remark
 from kafkalab.ui.theme.eliding import fit_among
@@ -33,6 +39,7 @@ LONG_NAMES = [
 
 
 def _texts(tree: SidebarModel, parent: QModelIndex) -> list[str]:
+    tree.fetchMore(parent)
     return [tree.index(row, 0, parent).data(Qt.ItemDataRole.AccessibleTextRole) for row in range(tree.rowCount(parent))]
 
 
@@ -268,3 +275,88 @@ def test_a_folded_section_shows_the_worst_state_inside_it(
     findings.report("test", problems[:1])
     panel.tick(model.now_ms)
     assert tree.marks[PLACES[section].link].sign.tone is Tone.WARN
+
+
+def test_partition_rows_are_built_when_their_topic_is_expanded(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster) -> None:
+    panel, _ = _sidebar(qtbot, model)
+    panel.show()
+    orders = panel.model.index_of(Link.topic("orders"))
+    tree = panel.tree_of(orders)
+    assert [panel.model.rowCount(row) for row in tree.rows_from(tree.heading, 99)[1:]] == [0, 0, 0]
+    tree.expand(orders)
+    assert tree.indexBelow(orders).data(LinkRole) == Link.of_partition("orders", 0)
+    assert panel.model.rowCount(orders) == len(model.topics["orders"].partitions)
+
+
+def test_an_added_partition_joins_an_expanded_topic(model: ClusterModel, healthy: SampleCluster) -> None:
+    tree = SidebarModel(model, PLACES)
+    tree.refresh(model.now_ms)
+    orders = tree.index_of(Link.topic("orders"))
+    before = _texts(tree, orders)
+    level = lv.PartitionLevel(3, 0, 0, (3,), (3,), (), ())
+    tree.apply(model.apply([], {lv.PartitionKey("orders", 99): level}, 0, model.now_ms), model.now_ms)
+    assert _texts(tree, orders) == [*before, "orders-99, leader 3"]
+
+
+def test_topics_are_folded_again_only_if_their_names_change(
+    model: ClusterModel, healthy: SampleCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    tree = SidebarModel(model, PLACES)
+    tree.refresh(model.now_ms)
+    monkeypatch.setattr(sidebar, "topic_rows", built := Mock(wraps=sidebar.topic_rows))
+    tree.apply(ChangeSet({Part.TOPICS, Part.PARTITIONS}), model.now_ms)
+    assert built.call_count == 0
+    healthy.delete_topic("clicks")
+    tree.apply(healthy.feed(model), model.now_ms)
+    assert built.call_count == 1
+
+
+def test_neighboring_rows_come_and_go_together(model: ClusterModel, healthy: SampleCluster) -> None:
+    _create(model, healthy, [f"m{number}" for number in range(5)])
+    tree = SidebarModel(model, PLACES)
+    tree.refresh(model.now_ms)
+    tree.set_filter("orders")
+    runs = []
+    tree.rowsInserted.connect(lambda parent, first, last: runs.append((first, last)) if parent == tree.section_index(TOPICS) else None)
+    tree.set_filter("")
+    assert runs == [(0, 5), (7, 7)]
+
+
+def test_a_tick_updates_only_the_groups_that_have_been_seen(model: ClusterModel, monkeypatch: pytest.MonkeyPatch) -> None:
+    model.apply([], {lv.GroupKey(name): group() for name in ("seen", "unseen")}, 0, 1_000)
+    tree = SidebarModel(model, PLACES)
+    tree.refresh(model.now_ms)
+    tree.index_of(Link.group("seen")).data()
+    for each in model.groups.values():
+        each.state = "PreparingRebalance"
+    monkeypatch.setattr(sidebar, "group_face", built := Mock(wraps=sidebar.group_face))
+    tree.tick(model.now_ms)
+    assert [call.args[0].group_id for call in built.call_args_list] == ["seen"]
+    assert [tree.index_of(each.link).data(RemarkRole) for each in model.groups.values()] == [model.groups["seen"].sign.word] * 2
+
+
+def test_a_mark_is_whole_or_only_its_symbol(qtbot: QtBot) -> None:
+    metrics = QFontMetrics(QFont())
+    whole = metrics.horizontalAdvance("▲ 27 dead letters")
+    assert [fit_remark(QModelIndex(), "▲", metrics, room, "27 dead letters") for room in (whole, whole - 1)] == ["▲ 27 dead letters", "▲"]
+
+
+def test_a_mark_goes_before_the_name_and_both_are_in_the_tooltip(
+    qtbot: QtBot, model: ClusterModel, healthy: SampleCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    link = Link.topic("orders_that_could_not_be_parsed")
+    _create(model, healthy, [link.name])
+    findings = RankedList(model)
+    findings.report("test", [replace(entry_on(link, ""), label="27 dead letters")])
+    panel = Sidebar(model, PLACES, findings)
+    qtbot.addWidget(panel)
+    panel.refresh(model.now_ms)
+    panel.resize(224, 600)
+    panel.show()
+    panel.tick(model.now_ms)
+    drawn = []
+    monkeypatch.setattr(sidebar_section, "fit_remark", lambda *args: drawn.append(fit_remark(*args)) or drawn[-1])
+    panel.grab()
+    assert "▲ 27 dead letters" in drawn
+    index = panel.model.index_of(link)
+    assert panel.tree_of(index).itemDelegate().tip_of(index).splitlines() == [link.name, "▲ 27 dead letters"]

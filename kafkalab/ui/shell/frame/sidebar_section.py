@@ -18,13 +18,16 @@ from kafkalab.ui.model.ranking.entry import RankSign
 from kafkalab.ui.theme.eliding import fit_among, fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.painter import Painter, TextDelegate
-from kafkalab.ui.theme.tokens import DARK, RADIUS_FIELD, Theme, topic_colour
+from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.theme.tokens import DARK, FONT_SECONDARY_PX, RADIUS_FIELD, Theme, topic_colour
 from kafkalab.ui.widgets.delegates import EDGE, GLYPH_WIDTH, SQUARE
 
 ROW_HEIGHT: Final = 24
 INDENT: Final = 12
 WIDTH_MIN: Final = 150
 ARROW: Final = 3
+NAME_WIDTH_MIN: Final = 48
+"""A mark may take all of its row except this much, because a shortened name is easier to recognize than a shortened problem."""
 SHIFT: Final = 6
 """Extra indentation for sidebar rows, in pixels, on top of the indentation that Qt applies."""
 _LEFT: Final = int(Qt.AlignmentFlag.AlignVCenter)
@@ -42,7 +45,8 @@ class Mark(NamedTuple):
 def fit_remark(index: Index, mark: str, metrics: QFontMetrics, room: int, label: str = "") -> str:
     """Fit a sidebar row's status text into the available width. If the text is too long, use its short form or just the warning symbol."""
     if label:
-        return fit_sentence(f"{mark} {label}", metrics, room)
+        whole = visible(f"{mark} {label}")
+        return whole if metrics.horizontalAdvance(whole) <= room else mark
     if mark and index.data(RemarkRole).isdigit():
         return mark  # Next to the symbol, a folder's size would read as a number of problems.
     remark = f"{mark} {index.data(RemarkRole)}".strip()
@@ -222,18 +226,26 @@ class _RowDelegate(TextDelegate):
         area.adjust(GLYPH_WIDTH if topic is not None or index.data(GlyphRole) else 0, 0, 0, 0)
         metrics = painter.fontMetrics()
         state = tone if mark is None else mark.sign.tone
-        room = max(area.width() * 2 // 5, area.width() - metrics.horizontalAdvance(index.data()) - 8)
-        remark = fit_remark(index, "", metrics, room) if mark is None else fit_remark(index, mark.sign.glyph, metrics, room, mark.label)
+        glyph = "" if mark is None else mark.sign.glyph
+        label = "" if mark is None else mark.label
+        room = area.width() - min(metrics.horizontalAdvance(index.data()) + 8, NAME_WIDTH_MIN if label else area.width() * 3 // 5)
+        painter.setFont(ui_font(FONT_SECONDARY_PX) if label else ui_font())
+        remark = fit_remark(index, glyph, painter.fontMetrics(), room, label)
+        name_room = area.width() - painter.fontMetrics().horizontalAdvance(remark) - 6
         painter.setPen(QColor(theme.tone(state) if state in MARKS else theme.muted))
-        painter.setFont(ui_font())
         painter.drawText(area, _RIGHT, remark)
         painter.setFont(font)
         painter.setPen(QColor(theme.muted if tone in (Tone.MUTED, Tone.OFF) else theme.text))
-        painter.drawText(area, _LEFT, self._fit(index, metrics, area.width() - metrics.horizontalAdvance(remark) - 6))
+        painter.drawText(area, _LEFT, self._fit(index, metrics, name_room))
         if QStyle.StateFlag.State_HasFocus | QStyle.StateFlag.State_KeyboardFocusChange in option.state:
             painter.setPen(QColor(theme.accent))
             painter.drawRoundedRect(QRectF(option.rect).adjusted(SHIFT - 1.5, 0.5, -EDGE - 0.5, -0.5), RADIUS_FIELD, RADIUS_FIELD)
         painter.restore()
+
+    def tip_of(self, index: Index) -> str:
+        mark = self._tree.marks.get(self._model.key_of(index))
+        tip = super().tip_of(index)
+        return tip if mark is None or mark.label in tip else f"{tip}\n{mark.sign.glyph} {mark.label}"
 
     def _fit(self, index: Index, metrics: QFontMetrics, room: int) -> str:
         if index.data(NameRole):
