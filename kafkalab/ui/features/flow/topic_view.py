@@ -49,6 +49,10 @@ SCALE_MIN: Final = 0.85
 DRAG_DISTANCE: Final = 4
 FORM_TOP: Final = 36
 _PARTS: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.FAULTS, Part.RATES, Part.STATUSES)
+_HEARTBEAT_PARTS: Final = frozenset({Part.RATES, Part.LAG, Part.CONNECTIONS, Part.QUORUM_OFFSETS})
+"""The parts that an idle cluster keeps reporting."""
+STILL_INTERVAL_MS: Final = 1_000
+"""While nothing happens, the scene is checked only this often, for notes that expire."""
 
 
 class TopicView(Canvas):
@@ -75,6 +79,7 @@ class TopicView(Canvas):
         self.panel_height = 0
         """How much of the view's bottom is covered while a record is followed."""
         self._pressed_x = 0.0
+        self._still_until_ms = 0.0
         self.marks: list[Mark] = []
         self.timer = QTimer(self, timerType=Qt.TimerType.PreciseTimer)
         self._traveling: dict[Mark, tuple[Panel, Text]] = {}
@@ -154,14 +159,24 @@ class TopicView(Canvas):
     def apply_change(self, change: ChangeSet) -> None:
         if not self.is_displayed:
             return
+        if change.groups or not change.parts <= _HEARTBEAT_PARTS:
+            self._still_until_ms = 0.0
+        if self.model.now_ms < self._still_until_ms:
+            return
         if change.touches(*_PARTS):
+            placed = self.placed
             self.refresh()
+            if self.placed is placed and not self.marks and not self._has_traffic():
+                self._still_until_ms = self.model.now_ms + STILL_INTERVAL_MS
         elif advanced := [source for source in self.sources if self._draws_offsets_now(source, change)]:
             if self._can_wait_for_rates():
                 for source in advanced:
                     source.load_records()
             else:
                 self.refresh()
+
+    def _has_traffic(self) -> bool:
+        return any(record_rate(self.model.topics[source.name]) for source in self.sources if source.name in self.model.topics)
 
     def _can_wait_for_rates(self) -> bool:
         """Whether new records can be drawn with the next update of the traffic rates. While markers are moving, that is still before a

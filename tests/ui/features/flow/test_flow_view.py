@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
@@ -33,7 +34,7 @@ from kafkalab.ui.shell.parts.stage import CLUSTER
 from kafkalab.ui.shell.services.flow import show_flow
 from kafkalab.ui.widgets.figures.shapes import Box, Drawing
 from kafkalab.ui.widgets.pictures import write_picture
-from tests.support.window.flow_samples import add_large_project, click_on, rough_width, texts_of
+from tests.support.window.flow_samples import add_application, add_large_project, click_on, rough_width, texts_of
 from tests.support.window.pictures import flow_of
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
@@ -335,3 +336,23 @@ def test_only_the_isolated_broker_is_marked(window, cluster):
     view = flow_of(window).topic_page.view
     view.refresh()
     assert [broker.sign.word for broker in view.source.scene.brokers] == ["online", "link down", "online"]
+
+
+def test_an_idle_topic_is_checked_once_a_second_but_follows_a_change_at_once(
+    qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with hand_fed_window(NotingHost(), tmp_path) as window:
+        add_application(window.cluster, "billing", ["orders"])
+        flow_of(window).show_topic("orders")
+        qapp.processEvents()
+        view = flow_of(window).topic_page.view
+        view.refresh()
+        monkeypatch.setattr(view.source, "update", built := Mock(wraps=view.source.update))
+        for _ in range(8):
+            view.model.now_ms += 250
+            view.apply_change(ChangeSet({Part.RATES, Part.CONNECTIONS}))
+        assert built.call_count == 2
+        view.apply_change(ChangeSet({Part.RATES, Part.LAG}, groups={"billing"}))
+        assert built.call_count == 3
+        view.apply_change(ChangeSet({Part.NODES}))
+        assert built.call_count == 4
