@@ -65,6 +65,10 @@ class Canvas(ZoomablePicture):
         """Show the current state of the model."""
         raise NotImplementedError
 
+    def request_refresh(self) -> None:
+        """Refresh now or, if a subclass has a lot to build, after the pending input has been handled."""
+        self.refresh()
+
     def measure(self) -> QSizeF:
         self.scale = self.scale_for(self.drawing.width)
         return QSizeF(self.drawing.width, self.drawing.height)
@@ -203,9 +207,9 @@ class Canvas(ZoomablePicture):
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
-        self.refresh()
+        self.request_refresh()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
         if self.isVisible():
-            self.refresh()
+            self.request_refresh()

@@ -55,17 +55,17 @@ def _title_width(title: str, font: Font, measure: Measure) -> int:
     return min(2 * ceil(measure(title, font) / 2) + 2, TITLE_WIDTH_MAX)
 
 
-def node_size(key: NodeId, title: str, style: Style, measure: Measure) -> Size:
-    """Return the room that a node needs, whatever its state."""
+def node_size(key: NodeId, node: ProjectNode, style: Style, measure: Measure) -> Size:
+    """Return the room that a node needs, whatever its rates and status."""
     if _has_two_lines(key, style):
-        return Size(max(_title_width(title, NAME, measure) + 2 * PADDING, CARD.width), CARD.height)
-    return Size(_title_width(title, STRONG, measure) + NOTE_GAP + _note_room(key) + 2 * PADDING, LINE_HEIGHT)
+        return Size(max(_title_width(node.title, NAME, measure) + 2 * PADDING, CARD.width), CARD.height)
+    return Size(_title_width(node.title, STRONG, measure) + NOTE_GAP + _note_room(key, node) + 2 * PADDING, LINE_HEIGHT)
 
 
-def _note_room(key: NodeId) -> int:
+def _note_room(key: NodeId, node: ProjectNode) -> int:
     if key.kind != "topic":
         return STATUS_WIDTH
-    return DEAD_LETTERS_WIDTH if is_dead_letter_name(key.name) else TOPIC_NOTE_WIDTH
+    return DEAD_LETTERS_WIDTH if node.has_dead_letters or is_dead_letter_name(key.name) else TOPIC_NOTE_WIDTH
 
 
 def fitting_note(node: ProjectNode, room: float, measure: Measure) -> str:
@@ -113,19 +113,19 @@ class ProjectDrawing:
                 self._add_node(slot.node, box, notes[slot], 1.0 if slot.node in lit_nodes else FADED + 0.1)
 
     def _size(self, key: NodeId) -> Size:
-        return node_size(key, self._graph.nodes[key].title, self._style, self._measure)
+        return node_size(key, self._graph.nodes[key], self._style, self._measure)
 
     def _note(self, key: NodeId) -> str:
         if _has_two_lines(key, self._style):
             room = self._size(key).width - 2 * PADDING
         else:
-            room = _note_room(key)
+            room = _note_room(key, self._graph.nodes[key])
         return fitting_note(self._graph.nodes[key], room, self._measure)
 
     def _box(self, key: NodeId, cell: Box, note: str) -> Box:
         width, height = self._size(key)
         if key.kind == "topic":
-            width -= max(_note_room(key) - max(2 * ceil(self._measure(note, SMALL) / 2), RATE_WIDTH), 0)
+            width -= max(_note_room(key, self._graph.nodes[key]) - max(2 * ceil(self._measure(note, SMALL) / 2), RATE_WIDTH), 0)
         return cell.inset((cell.width - width) // 2, (cell.height - height) // 2)
 
     # --- edges ---------------------------------------------------------------------------------
@@ -150,7 +150,9 @@ class ProjectDrawing:
         for (slot, _), others in sides.items():
             box = boxes[slot]
             # A topic's narrowest width is used, so that its edges stay in place when its note changes.
-            width = self._size(slot.node).width - (_note_room(slot.node) - RATE_WIDTH if slot.node.kind == "topic" else 0)
+            width = self._size(slot.node).width - (
+                _note_room(slot.node, self._graph.nodes[slot.node]) - RATE_WIDTH if slot.node.kind == "topic" else 0
+            )
             room = width - 2 * PADDING if self._style.is_down else box.height - 2
             is_joined = room / len(others) < PORT_STEP_MIN
             directions = sorted({is_write for _, is_write, _ in others})

@@ -11,12 +11,14 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.dead_letters import is_dead_letter_name
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
 from kafkalab.engine.telemetry.frameworks import SINK_PREFIX, connector_of, is_connect_store_name, is_streams_topic, sink_group
 from kafkalab.ui.features.flow.topic_clients import USER
+from kafkalab.ui.features.flow.topic_scene import record_rate
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application, ShownStatus, TopicTraffic
+from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.entities import Group, GroupPartition, Topic
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import NO_LEADER, HealthLevel, Tone
@@ -29,6 +31,7 @@ from kafkalab.ui.model.state.connect import ConnectorSign, is_worker_group
 from kafkalab.ui.theme.formats import format_rate
 
 FACT_SEPARATOR: Final = " · "
+GRAPH_PARTS: Final = (Part.APPLICATIONS, Part.TOPICS, Part.PARTITIONS, Part.FINDINGS, Part.GROUPS, Part.STATUSES, Part.HEALTH)
 _RETRY: Final = re.compile(r"retry|retries", re.IGNORECASE)
 
 NodeKind = Literal["application", "group", "topic"]
@@ -62,6 +65,7 @@ class ProjectNode(NamedTuple):
     is_tool: bool = False
     rate: float = 0.0  # a topic's records per second
     in_sync: str = ""  # the smallest ISR of an under-replicated topic
+    has_dead_letters: bool = False  # the topic is marked with their number
 
 
 class Traffic(NamedTuple):
@@ -97,9 +101,9 @@ class ProjectGraph(NamedTuple):
         return ProjectGraph(nodes, edges, self.prefix, folded)
 
     @property
-    def shape(self) -> tuple[dict[NodeId, str], set[EdgeId]]:
+    def shape(self) -> tuple[dict[NodeId, tuple[str, bool]], set[EdgeId]]:
         """Everything that the layout depends on."""
-        return {key: node.title for key, node in self.nodes.items()}, set(self.edges)
+        return {key: (node.title, node.has_dead_letters) for key, node in self.nodes.items()}, set(self.edges)
 
     def matching(self, words: Collection[str]) -> set[NodeId]:
         """Return the nodes whose names contain all the words, which are in lowercase. A folded topic stands for its application."""
@@ -192,13 +196,40 @@ def project_graph(cluster: ClusterModel, findings: RankedList, connectors: Mappi
     written: defaultdict[NodeId, float] = defaultdict(float)
     for (_, end), traffic in graph.edges.items():
         written[end] += traffic.rate
+    sizes = {count: trn("{n} partition", "{n} partitions", count) for count in {len(topic.partitions) for topic in topics.values()}}
+    topic_marks = {link.name: mark for link, mark in marks.items() if link.kind is LinkKind.TOPIC}
     for name, topic in topics.items():
         key = NodeId("topic", name)
         if key in used or name not in retry_owners:
             # Prefer the writers' rates, because the rate of a log includes transaction markers.
-            rate = written[key] or sum(partition.records.rate for partition in topic.partitions.values())
-            graph.nodes[key] = _topic_node(cluster, topic, graph.prefix, rate, key in used, marks.get(topic.link))
+            rate = written.get(key) or record_rate(topic)
+            size = sizes[len(topic.partitions)]
+            graph.nodes[key] = _topic_node(cluster, topic, graph.prefix, size, rate, key in used, topic_marks.get(name))
+    for name in topic_marks:
+        key = NodeId("topic", name)
+        if key in graph.nodes and any(entry.key == (DEAD_LETTERED, name) for entry in problems[key.link]):
+            graph.nodes[key] = graph.nodes[key]._replace(has_dead_letters=True)
     return graph
+
+
+def graph_readings(cluster: ClusterModel, findings: RankedList) -> Sequence[object]:
+    """Return the inputs of :func:`project_graph` that can change without any of ``GRAPH_PARTS``. This is much cheaper than the graph."""
+    return (
+        findings.entries,
+        [record_rate(topic) for topic in cluster.topics.values()],
+        [place.lag for group in cluster.groups.values() for place in group.partitions.values()],
+        [_application_readings(application) for application in cluster.applications.values()],
+    )
+
+
+def _application_readings(application: Application) -> Sequence[object]:
+    return (
+        application.shown_status(),
+        application.runs_words,
+        application.client_ids,
+        [traffic.rate for traffic in (*application.writes.values(), *application.reads.values())],
+        [] if application.summary is None else [reads.lag for reads in application.summary.reads],
+    )
 
 
 def _mark_groups(graph: ProjectGraph, marks: Mapping[Link, Entry]) -> None:
@@ -236,13 +267,13 @@ def _retry_owners(services: Sequence[Application], topics: Collection[str]) -> d
     return owners
 
 
-def _topic_node(cluster: ClusterModel, topic: Topic, prefix: str, rate: float, is_used: bool, mark: Entry | None) -> ProjectNode:
+def _topic_node(cluster: ClusterModel, topic: Topic, prefix: str, size: str, rate: float, is_used: bool, mark: Entry | None) -> ProjectNode:
     partitions = topic.partitions.values()
     node = ProjectNode(
         topic.name.removeprefix(prefix) or topic.name,
         format_rate(rate),
         is_active=is_used or rate > 0,
-        tip=trn("{n} partition", "{n} partitions", len(partitions)),
+        tip=size,
         rate=rate,
     )
     if cluster.health.level is HealthLevel.STARTING:

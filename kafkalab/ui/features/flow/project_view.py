@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final, cast
 
-from PySide6.QtCore import QRectF, Qt, Signal
+from PySide6.QtCore import QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent
 
 from kafkalab.analysis.remembered import Arrangement
@@ -16,7 +16,7 @@ from kafkalab.ui.features.flow.project_drawing import LINE_HEIGHT, OPEN, Project
 from kafkalab.ui.features.flow.project_layout import Placement, ProjectLayout, Size
 from kafkalab.ui.features.flow.project_markers import Markers
 from kafkalab.ui.features.flow.project_order import extended
-from kafkalab.ui.features.flow.project_scene import NodeId, ProjectGraph, project_graph
+from kafkalab.ui.features.flow.project_scene import GRAPH_PARTS, NodeId, ProjectGraph, graph_readings, project_graph
 from kafkalab.ui.features.flow.summary_drawing import SummaryDrawing
 from kafkalab.ui.features.flow.summary_scene import SEPARATE_MAX, TOPICS_MAX, Summary, is_too_large, summary_of
 from kafkalab.ui.language import tr
@@ -34,6 +34,9 @@ REFRESH_MS: Final = 1_000
 """The update interval for rates."""
 REFRESH_MS_PER_TOPIC: Final = 1
 """Beyond a thousand topics, the interval grows with the cost of an update, so that its share of the CPU stays the same."""
+IMMEDIATE_TOPICS_MAX: Final = 1_000
+"""With more topics, the graph is not built in the same frame as the model's update."""
+REFRESH_DELAY_MS: Final = 20
 SMALL_PROJECT_TOPICS: Final = 8
 """If the graph has at most this many topics, idle topics are shown too."""
 
@@ -75,6 +78,10 @@ class ProjectView(Canvas):
         self._boxes: dict[NodeId, Box] = {}
         self._due_ms = 0.0
         self._statuses: object = None
+        self._readings: object = None
+        """The readings from which the graph was built, or None if its other inputs have changed since."""
+        self._refresh_timer = QTimer(self, singleShot=True, interval=REFRESH_DELAY_MS)
+        self._refresh_timer.timeout.connect(self.refresh)
         self.hovered.connect(self._draw)
         self.painted.connect(self._remember_setting)
         self.across.valueChanged.connect(self._place_markers)
@@ -159,11 +166,25 @@ class ProjectView(Canvas):
     def apply_change(self, change: ChangeSet) -> None:
         if change.touches(Part.APPLICATIONS, Part.TOPICS, Part.PARTITIONS, Part.FINDINGS):
             self._due_ms = 0.0
+        if change.touches(*GRAPH_PARTS):
+            self._readings = None
         # Refresh only when the traffic rates are updated. This way, a burst of changes, such as creating many topics, causes a single
         # refresh.
         is_due = Part.RATES in change and self.model.now_ms >= self._due_ms
-        if is_due or (Part.STATUSES in change and self.is_displayed and self._shown_statuses() != self._statuses):
-            self.refresh()
+        if not self.is_displayed:
+            return
+        if (is_due and self._is_outdated()) or (Part.STATUSES in change and self._shown_statuses() != self._statuses):
+            self.request_refresh()
+        elif is_due:
+            self._postpone()
+
+    def _is_outdated(self) -> bool:
+        # The busiest topics are ranked by averages, which keep changing after the rates have settled.
+        has_ranking = self.summary is not None and bool(self.summary.busiest)
+        return has_ranking or self._readings != graph_readings(self.model, self._context.findings)
+
+    def _postpone(self) -> None:
+        self._due_ms = self.model.now_ms + max(REFRESH_MS, REFRESH_MS_PER_TOPIC * len(self.model.topics))
 
     def _shown_statuses(self) -> dict[str, tuple[object, ...]]:
         """Return the statuses and lags that nodes display. They are updated at once, so that they match the sidebar. The lags in a large
@@ -173,10 +194,18 @@ class ProjectView(Canvas):
         notable = (application for application in self.model.applications.values() if application.shown_status().sign.tone is not Tone.OK)
         return {application.name: application.status_key if has_lags else (application.shown_status().sign,) for application in notable}
 
+    def request_refresh(self) -> None:
+        if len(self.model.topics) <= IMMEDIATE_TOPICS_MAX:
+            self.refresh()
+        elif not self._refresh_timer.isActive():
+            self._refresh_timer.start()
+
     def refresh(self) -> None:
+        self._refresh_timer.stop()
         if not self.is_displayed:
             return
-        self._due_ms = self.model.now_ms + max(REFRESH_MS, REFRESH_MS_PER_TOPIC * len(self.model.topics))
+        self._postpone()
+        self._readings = graph_readings(self.model, self._context.findings)
         self._statuses = self._shown_statuses()
         whole = self._filtered()
         if sum(key.kind == "topic" for key in whole.nodes) > TOPICS_MAX:
@@ -215,9 +244,7 @@ class ProjectView(Canvas):
         if (shape := (project.shape, tools.shape)) != self._shape:
             self._shape = shape
             earlier = self._context.services.arrangement
-            self._layout = ProjectLayout(
-                project, tools, lambda key, style: node_size(key, graph.nodes[key].title, style, measure_text), earlier
-            )
+            self._layout = ProjectLayout(project, tools, lambda key, style: node_size(key, graph.nodes[key], style, measure_text), earlier)
 
     def _shown_parts(self, graph: ProjectGraph) -> tuple[ProjectGraph, ProjectGraph]:
         """Return the project and the tools to draw. If there are only tools, they are the project."""

@@ -9,7 +9,15 @@ from collections.abc import Sequence
 from math import ceil
 from typing import Final
 
-from kafkalab.ui.features.flow.project_drawing import LINE_HEIGHT, NOTE_GAP, OPEN, TOPIC_NOTE_WIDTH, fitting_note, node_panel
+from kafkalab.ui.features.flow.project_drawing import (
+    DEAD_LETTERS_WIDTH,
+    LINE_HEIGHT,
+    NOTE_GAP,
+    OPEN,
+    TOPIC_NOTE_WIDTH,
+    fitting_note,
+    node_panel,
+)
 from kafkalab.ui.features.flow.summary_scene import Chip, Names, Problem, Summary
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.links import Link
@@ -179,7 +187,9 @@ class SummaryDrawing:
 
 
 def _note_width(chip: Chip) -> int:
-    return TOPIC_NOTE_WIDTH if chip.bundle is None else BUNDLE_NOTE_WIDTH
+    if chip.bundle is not None:
+        return BUNDLE_NOTE_WIDTH
+    return DEAD_LETTERS_WIDTH if chip.node.has_dead_letters else TOPIC_NOTE_WIDTH
 
 
 def _more_topics(count: int) -> str:

@@ -13,6 +13,7 @@ from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.ui.features.flow.project_drawing import ProjectDrawing, fitting_note, node_size
 from kafkalab.ui.features.flow.project_layout import ProjectLayout, Size
 from kafkalab.ui.features.flow.project_scene import NodeId, ProjectGraph, ProjectNode, project_graph
+from kafkalab.ui.features.flow.summary_drawing import SummaryDrawing
 from kafkalab.ui.features.flow.summary_scene import summary_of
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
@@ -41,7 +42,7 @@ VIEW = Size(1200, 580)
 
 
 def draw(graph: ProjectGraph, view: Size = VIEW, is_down: bool | None = None) -> ProjectDrawing:
-    layout = ProjectLayout(graph, ProjectGraph({}, {}), lambda key, style: node_size(key, graph.nodes[key].title, style, rough_width))
+    layout = ProjectLayout(graph, ProjectGraph({}, {}), lambda key, style: node_size(key, graph.nodes[key], style, rough_width))
     return ProjectDrawing(graph, layout.place(view, is_down=is_down), None, rough_width)
 
 
@@ -223,6 +224,19 @@ def test_a_dead_letter_topic_has_room_for_its_count() -> None:
     node = ProjectNode("orders.DLT", "", warning="122 dead letters", tone=Tone.WARN)
     drawing = draw(ProjectGraph({NodeId("topic", "orders.DLT"): node}, {})).drawing
     assert "▲ 122 dead letters" in [figure.text for figure in drawing.figures if isinstance(figure, Text)]
+
+
+def test_a_dead_letter_topic_of_any_name_has_room_for_its_count() -> None:
+    running(model := ClusterModel())
+    add_application(model, "billing", writes=["parked"])
+    model.applications["billing"].summary = ApplicationSummary(name="billing", dead_letter_topics=("parked",))
+    partition = model.topics["parked"].partitions[0]
+    partition.leader = 1
+    partition.replicas[1] = Replica(1, log_start_offset=0, high_watermark=122)
+    graph = project_graph(model, RankedList(model))
+    summary = summary_of(graph, model, [], [], is_whole=True)
+    for drawing in (draw(graph).drawing, SummaryDrawing(summary, 560, model.now_ms, rough_width).drawing):
+        assert "▲ 122 dead letters" in [figure.text for figure in drawing.figures if isinstance(figure, Text)]
 
 
 def add_group(model: ClusterModel, application: str, group_id: str, topic: str, client_id: str = "rdkafka") -> Group:

@@ -44,7 +44,7 @@ class Shown(NamedTuple):
 
 def show(model: ClusterModel, kept: Arrangement, is_down: bool | None = False) -> Shown:
     graph = project_graph(model, RankedList(model))
-    layout = ProjectLayout(graph, ProjectGraph({}, {}), lambda key, style: node_size(key, key.name, style, rough_width), kept)
+    layout = ProjectLayout(graph, ProjectGraph({}, {}), lambda key, style: node_size(key, graph.nodes[key], style, rough_width), kept)
     placement = layout.place(VIEW, is_down=is_down, was_down=kept.is_down)
     return Shown(graph, placement, extended(kept, replace(layout.arrangement, is_down=placement.style.is_down)))
 

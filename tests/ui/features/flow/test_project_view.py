@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.ranking import ranked_problems
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Status, TopicReads
@@ -162,3 +164,32 @@ def test_markers_lead_to_unhealthy_applications_that_are_out_of_view(page: Proje
     assert "step-15" in visible(view) and markers() == ["✕ step-0 ↑"]
     QTest.keyClick(view, Qt.Key.Key_0)
     assert len(visible(view)) == len(view.graph.nodes) and markers() == []
+
+
+def test_the_graph_is_rebuilt_only_when_its_data_has_changed(page: ProjectPage, monkeypatch: pytest.MonkeyPatch) -> None:
+    view = page.view
+    view.refresh()
+    monkeypatch.setattr(project_view, "project_graph", built := Mock(wraps=project_view.project_graph))
+
+    def builds_after(*parts: Part) -> int:
+        built.reset_mock()
+        view.model.now_ms += project_view.REFRESH_MS
+        view.apply_change(ChangeSet({Part.RATES, *parts}))
+        return built.call_count
+
+    assert builds_after(Part.CONNECTIONS, Part.LAG) == 0
+    assert builds_after(Part.GROUPS) == 1
+    view.model.applications["billing"].writes["invoices"].rate = 77
+    assert builds_after() == 1
+    assert "77/s" in texts_of(view)
+    assert builds_after() == 0
+
+
+def test_a_large_graph_is_built_once_after_the_frame(page: ProjectPage, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(project_view, "IMMEDIATE_TOPICS_MAX", 1)
+    monkeypatch.setattr(project_view, "project_graph", built := Mock(wraps=project_view.project_graph))
+    with qtbot.waitSignal(page.view.refreshed, timeout=60_000):
+        for _ in range(3):
+            page.view.apply_change(ChangeSet({Part.RATES, Part.TOPICS}))
+        assert built.call_count == 0
+    assert built.call_count == 1
