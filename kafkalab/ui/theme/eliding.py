@@ -26,6 +26,14 @@ def fit_sentence(text: str, metrics: QFontMetrics | QFontMetricsF, width: float)
     return metrics.elidedText(visible(text), Qt.TextElideMode.ElideRight, max(int(width), 0))
 
 
+def fit_sentences(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+    """Fit several sentences into the given width. Trailing sentences are dropped entirely rather than cut short."""
+    shown = visible(text)
+    while metrics.horizontalAdvance(shown) > width and ". " in shown:
+        shown = shown.rpartition(". ")[0] + "."
+    return fit_sentence(shown, metrics, width)
+
+
 def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Shorten a topic, partition, client or group name by eliding the middle. The end is kept, because such names often differ only there.
 

@@ -28,6 +28,7 @@ from kafkalab.ui.shell.parts.stage_view import StageView
 from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.shell.services.trace import TraceMenu, show_trace, trace_feed, trace_source, trace_title
 from kafkalab.ui.shell.services.traced_recording import TracedRecording
+from kafkalab.ui.theme.eliding import fit_sentences
 from kafkalab.ui.theme.formats import format_clock_second, short_name
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING
@@ -62,7 +63,7 @@ class TraceView(StageView):
         self.search.setFixedWidth(200)
         self.field = LinkLabel("")
         self.scope = None if context.cluster.attachment is None or not context.has_cluster else ScopeLink()
-        self.note = ElidedLabel("", "muted")
+        self.note = ElidedLabel("", "muted", fit_sentences)
         self.progress = QProgressBar(maximum=PROGRESS_STEPS, textVisible=False)
         self.progress.setAccessibleName(tr("Progress"))
         self.progress.setFixedSize(100, 8)
@@ -70,6 +71,9 @@ class TraceView(StageView):
         self.warning = label("", "warn", selectable=True, wrap=True)
         self.warning.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 8)
         self.warning.setMinimumWidth(1)
+        self.caveat = label(tr("An attached cluster reports only committed offsets, not writers or fetches."), "muted", wrap=True)
+        self.caveat.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 8)
+        self.caveat.setMinimumWidth(1)
         self.suggestions, suggested = [LinkLabel("") for _ in range(LONGER_VALUES_MAX)], QWidget()
         vbox(*self.suggestions, on=suggested, margins=0)
         self.empty, self._results = EmptyState("", extra=suggested), QWidget()
@@ -86,7 +90,8 @@ class TraceView(StageView):
             spacing=12,
         )
         # Warnings come and go, so they are below the records, where they move nothing.
-        vbox(bar, hairline(), (self._results, 1), (self.empty, 1), self.warning, on=self, margins=0, spacing=0)
+        vbox(bar, hairline(), (self._results, 1), (self.empty, 1), self.warning, self.caveat, on=self, margins=0, spacing=0)
+        self.caveat.setHidden(self.scope is None)
         set_background(self, "stage")
 
         self.search.returnPressed.connect(self._trace_typed_value)
@@ -260,13 +265,12 @@ class TraceView(StageView):
                 "Searched {n} topics. New matches appear as they are written.",
                 trace.topic_count,
             )
-        searched = trn(
+        return trn(
             "Searched {n} topic. New records are searched every {seconds} s.",
             "Searched {n} topics. New records are searched every {seconds} s.",
             trace.topic_count,
             seconds=self.scope.value.pause_s,
         )
-        return f"{tr('An attached cluster reports only committed offsets, not writers or fetches.')} {searched}"
 
     def _warnings(self) -> list[str]:
         trace, error = self.feed.trace, self.feed.activity_error

@@ -13,6 +13,7 @@ from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.rewind.history import MINUTES, SIZE_MB
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.eliding import fit_sentences
 from kafkalab.ui.theme.formats import format_ago, format_clock, format_date
 from kafkalab.ui.widgets.actions import Action, ActionButton
 from kafkalab.ui.widgets.basic import ElidedLabel, announce, label
@@ -115,7 +116,7 @@ class PastBar(QWidget):
         self._context = context
         set_background(self, "past")
         self.setFixedHeight(BAR_HEIGHT)
-        self.clock, self.sentence = label("", "mono"), ElidedLabel()
+        self.clock, self.sentence = label("", "mono"), ElidedLabel(fit=fit_sentences)
         title = label(tr("Replay") if context.has_cluster else tr("Recording"), "strong")
         self._compare, live = ActionButton(context.registry["recordings.compare"]), ActionButton(context.registry["time.live"])
         live.setProperty("role", "primary")

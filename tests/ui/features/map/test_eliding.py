@@ -7,7 +7,7 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFontMetrics, QImage, QPainter
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.theme.eliding import fit_annotated_name, fit_facts, fit_name, fit_sentence
+from kafkalab.ui.theme.eliding import fit_annotated_name, fit_facts, fit_name, fit_sentence, fit_sentences
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.widgets.painting import draw_name
 
@@ -55,3 +55,9 @@ def test_a_painted_name_stays_within_its_rectangle(qtbot: QtBot) -> None:
     touched = {x for x in range(200) for y in range(20) if image.pixelColor(x, y).red() > 40}
     assert touched and max(touched) <= 81
     assert max(touched) > 60, "the name is as long as the room allows"
+
+
+def test_sentences_that_do_not_fit_are_dropped_whole(metrics: QFontMetrics) -> None:
+    text = "1.5 s ago. The cluster is running. Click Live."
+    widths = [metrics.horizontalAdvance(shown) + 2 for shown in (text, "1.5 s ago. The cluster is running. Cl", "1.5 s ago. The")]
+    assert [fit_sentences(text, metrics, width) for width in widths] == [text, "1.5 s ago. The cluster is running.", "1.5 s ago."]

@@ -315,6 +315,6 @@ def test_an_attached_cluster_shows_what_offsets_tell(qtbot, window_lab, tmp_path
         yield lambda: topics(view) == ["orders", "invoices"] and view.picture.rows[0].readers and not view.feed.trace.is_searching
         row = view.picture.rows[0]
         assert (row.writer, [(shown.label, shown.words) for shown in row.readers]) == ("", [("bills", "✓ committed")])
-        assert "attached" in view.note.whole_text()
+        assert view.caveat.isVisible()
 
     use_program(Attachment(window_lab.bootstrap_servers, is_read_only=True), tmp_path, script)
