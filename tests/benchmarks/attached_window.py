@@ -13,6 +13,7 @@ import time
 from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
+from typing import Any
 from unittest.mock import patch
 
 import psutil
@@ -43,7 +44,6 @@ class _RealTimeClient(SyntheticClient):
     def __init__(self, topics: int) -> None:
         super().__init__(topics, topics // TOPICS_PER_GROUP)
         self.port = free_port()
-        self.now_s = time.time()
 
     def metadata(self, topics: Iterable[str] | None = None) -> ClusterMetadata:
         brokers = {node_id: BrokerMetadata(node_id, (HOST, self.port), None) for node_id in BROKERS}
@@ -51,7 +51,10 @@ class _RealTimeClient(SyntheticClient):
 
     def pause(self, seconds: float) -> None:
         KafkaClient.pause(self, seconds)
+
+    def send(self, *args: Any, **options: Any) -> Any:
         self.now_s = time.time()
+        return super().send(*args, **options)
 
 
 class _Phase:
