@@ -114,6 +114,9 @@ class EventPump(QObject):
         """Poll once."""
         self.meter.end_frame()
         if isinstance(self.model, ModelHistory) and self.model.continue_checkpoint():
+            # Only the timer may trigger the next step, or notifications would run the steps back to back.
+            if self.is_running:
+                self._wants_news.clear()
             self._timer.setInterval(PUMP_INTERVAL_MS)
             return
         started_s = time.thread_time()
