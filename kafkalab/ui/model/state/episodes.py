@@ -16,8 +16,8 @@ from kafkalab.ui.model.state.ledger import LedgerBook, Scope
 
 PAST_MAX: Final = 100
 REOPEN_MS: Final = 30_000
-BRIEF_MS: Final = 1_000
-"""A shorter outage without a failed node or a loss is not kept. Creating a topic can cause one."""
+BRIEF_MS: Final = 5_000
+"""A shorter outage without a failed node or a loss is not kept. Creating a topic on a busy machine can cause one."""
 LEDGER_DELAY_MS: Final = 5_000
 """The ledger can report a loss this long after the outage that caused it has ended."""
 
