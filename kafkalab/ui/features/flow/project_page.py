@@ -56,10 +56,10 @@ class ProjectPage(QWidget):
             self.note.set_text(view.opened_bundle.title)
         elif view.filter_text and not view.graph.nodes:
             self.note.set_text(tr("No topic or application matches this filter."))
+        elif view.graph.prefix and any(key.name.startswith(view.graph.prefix) for key in view.graph.nodes):
+            self.note.set_text(tr("Names are shown without the prefix {prefix}").format(prefix=view.graph.prefix))
         else:
-            self.note.set_text(
-                tr("Names are shown without the prefix {prefix}").format(prefix=view.graph.prefix) if view.graph.prefix else ""
-            )
+            self.note.set_text("")
         self.back.setVisible(view.opened_bundle is not None)
         self.path.setVisible(view.path is not None)
         if view.path is not None:

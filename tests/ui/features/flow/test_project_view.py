@@ -117,6 +117,17 @@ def test_a_topic_with_unknown_writers_stays_when_its_traffic_pauses(page: Projec
     assert "other-0" in busy and visible(view) == busy
 
 
+def test_an_omitted_prefix_is_mentioned_only_if_a_drawn_topic_has_it(page: ProjectPage) -> None:
+    view = page.view
+    add_application(view.model, "unknown", writes=[f"prod.other-{number}" for number in range(30)])
+    del view.model.applications["unknown"]
+    view.refresh()
+    assert page.note.text() == ""
+    view.model.topics["prod.other-0"].partitions[0].records.rate = 3
+    view.refresh()
+    assert "prod." in page.note.text()
+
+
 @pytest.mark.parametrize("hide", ["hide", "showMinimized"])
 def test_nothing_is_computed_while_the_window_is_not_displayed(page: ProjectPage, monkeypatch: pytest.MonkeyPatch, hide: str) -> None:
     built = []
