@@ -2162,8 +2162,8 @@
       <translation>컨슈머가 블로킹되었는지, 파티션을 일시 중지했는지, 폴링이나 커밋을 멈췄는지 확인하세요.</translation>
     </message>
     <message>
-      <source>{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,}.</source>
-      <translation>{client}의 처리가 {partition}의 오프셋 {offset}에서 {span} 동안 멈춰 있습니다. 랙은 {lag:,}입니다.</translation>
+      <source>{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,} there.</source>
+      <translation>{client}의 처리가 {partition}의 오프셋 {offset}에서 {span} 동안 멈춰 있습니다. 이 파티션의 랙은 {lag:,}입니다.</translation>
     </message>
     <message>
       <source>{client} has committed no new offset for {partition} in {span}, and has a lag of {lag:,} there.</source>

@@ -319,6 +319,33 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/clients/group_notes.py</name>
+    <message>
+      <source>The offsets in {topics} are unknown. This user may lack the permission to describe topics.</source>
+      <translation>{topics}의 오프셋을 알 수 없습니다. 이 사용자에게 토픽 조회 권한이 없을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>No member is assigned {topics}. Earlier commits there add {lag} to the offset lag.</source>
+      <translation>어느 멤버에도 할당되지 않은 토픽: {topics}. 이전에 커밋한 오프셋 때문에 오프셋 랙이 {lag}만큼 늘어납니다.</translation>
+    </message>
+    <message>
+      <source>A lasting lag of 1 is usually a transaction marker, or a consumer that commits its last record's own offset.</source>
+      <translation>랙이 계속 1이면 대개 트랜잭션 마커이거나, 컨슈머가 마지막 레코드의 오프셋을 그대로 커밋한 경우입니다.</translation>
+    </message>
+    <message>
+      <source>{group} has no members, and its offset lag is {lag}.</source>
+      <translation>{group}에 멤버가 없으며 오프셋 랙은 {lag}입니다.</translation>
+    </message>
+    <message>
+      <source>The offset lag excludes partitions with no committed offset ({partitions}). For those partitions, auto.offset.reset determines where consumers start reading.</source>
+      <translation>커밋된 오프셋이 없는 파티션({partitions})은 오프셋 랙에 포함되지 않습니다. 이 파티션에서 컨슈머가 읽기 시작하는 위치는 auto.offset.reset이 결정합니다.</translation>
+    </message>
+    <message>
+      <source>{group} has no members.</source>
+      <translation>{group}에 멤버가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/clients/group_switch.py</name>
     <message>
       <source>Group</source>
@@ -413,18 +440,6 @@
     <message>
       <source>exit status {status}</source>
       <translation>종료 코드 {status}</translation>
-    </message>
-    <message>
-      <source>{group} has no members, and its offset lag is {lag}.</source>
-      <translation>{group}에 멤버가 없으며 오프셋 랙은 {lag}입니다.</translation>
-    </message>
-    <message>
-      <source>The offset lag excludes partitions with no committed offset ({partitions}). For those partitions, auto.offset.reset determines where consumers start reading.</source>
-      <translation>커밋된 오프셋이 없는 파티션({partitions})은 오프셋 랙에 포함되지 않습니다. 이 파티션에서 컨슈머가 읽기 시작하는 위치는 auto.offset.reset이 결정합니다.</translation>
-    </message>
-    <message>
-      <source>{group} has no members.</source>
-      <translation>{group}에 멤버가 없습니다.</translation>
     </message>
   </context>
   <context>

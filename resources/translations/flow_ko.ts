@@ -231,10 +231,6 @@
       <translation>{node}이(가) 리더를 따라잡아 ISR에 복귀했습니다. 선호 리더 선출 전까지는 {partitions}의 팔로워입니다.</translation>
     </message>
     <message>
-      <source>There are no topics yet.</source>
-      <translation>아직 토픽이 없습니다.</translation>
-    </message>
-    <message>
       <source>Not every replica of {partitions} is in sync.</source>
       <translation>{partitions}의 일부 복제본이 동기화되지 않았습니다.</translation>
     </message>

@@ -1615,10 +1615,6 @@
       <translation>토픽의 레코드를 살펴보고 검색합니다</translation>
     </message>
     <message>
-      <source>There are no topics yet.</source>
-      <translation>아직 토픽이 없습니다.</translation>
-    </message>
-    <message>
       <source>Reload records</source>
       <translation>레코드 다시 읽기</translation>
     </message>

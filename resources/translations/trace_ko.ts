@@ -265,6 +265,10 @@
       <translation>다시 검색</translation>
     </message>
     <message>
+      <source>An attached cluster reports only committed offsets, not writers or fetches.</source>
+      <translation>외부 클러스터에서는 커밋된 오프셋만 알 수 있고, 쓴 쪽과 페치는 알 수 없습니다.</translation>
+    </message>
+    <message>
       <source>Trace</source>
       <translation>추적</translation>
     </message>
@@ -311,10 +315,6 @@
       <translation>
         <numerusform>토픽 {n}개를 검색했습니다. 새 레코드는 {seconds}초마다 검색합니다.</numerusform>
       </translation>
-    </message>
-    <message>
-      <source>An attached cluster reports only committed offsets, not writers or fetches.</source>
-      <translation>외부 클러스터에서는 커밋된 오프셋만 알 수 있고, 쓴 쪽과 페치는 알 수 없습니다.</translation>
     </message>
     <message>
       <source>Other partitions were not searched completely either.</source>

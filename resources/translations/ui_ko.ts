@@ -3087,6 +3087,10 @@
       <translation>끝 오프셋과 랙</translation>
     </message>
     <message>
+      <source>Records and first statuses</source>
+      <translation>레코드와 첫 상태 판정</translation>
+    </message>
+    <message>
       <source>Sizes on disk</source>
       <translation>디스크 사용량</translation>
     </message>
@@ -3109,6 +3113,14 @@
     <message>
       <source>Transactions</source>
       <translation>트랜잭션</translation>
+    </message>
+    <message>
+      <source>There are no topics yet.</source>
+      <translation>아직 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>There are no topics, or this user may not describe them.</source>
+      <translation>토픽이 없거나 이 사용자에게 토픽 조회 권한이 없습니다.</translation>
     </message>
   </context>
   <context>
@@ -3886,8 +3898,8 @@
       <translation>{group} 그룹이 {partition}의 오프셋 {offset}에서 멈췄을 수 있습니다.</translation>
     </message>
     <message>
-      <source>{group} has no consumer for {topic}, and records are waiting from offset {offset} of {partition}.</source>
-      <translation>{group} 그룹에 {topic}의 컨슈머가 없고 {partition}의 오프셋 {offset}부터 레코드가 대기 중입니다.</translation>
+      <source>{group} has no member for {topic}, and records are waiting from offset {offset} of {partition}.</source>
+      <translation>{group} 그룹에 {topic}의 멤버가 없고 {partition}의 오프셋 {offset}부터 레코드가 대기 중입니다.</translation>
     </message>
     <message>
       <source>{group} keeps rebalancing.</source>
@@ -3934,6 +3946,10 @@
     <message>
       <source>It has no members, and the records after its offsets in {topic} are old or deleted.</source>
       <translation>멤버가 없고 {topic}에서 커밋된 오프셋 뒤의 레코드가 오래되었거나 삭제되었습니다.</translation>
+    </message>
+    <message>
+      <source>Its members keep being replaced, so they may be crashing or timing out on this record.</source>
+      <translation>멤버가 계속 교체되고 있어, 이 레코드에서 비정상 종료되거나 시간이 초과되는 것일 수 있습니다.</translation>
     </message>
     <message>
       <source>The committed offset of {group} in {partition} moved back from {old} to {new}.</source>
@@ -4589,10 +4605,6 @@
     <message>
       <source>There are no groups yet.</source>
       <translation>아직 그룹이 없습니다.</translation>
-    </message>
-    <message>
-      <source>There are no topics yet.</source>
-      <translation>아직 토픽이 없습니다.</translation>
     </message>
     <message>
       <source>{thing} no longer exists.</source>

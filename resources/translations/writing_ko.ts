@@ -302,10 +302,6 @@
       <translation>이 레코드에는 키가 없습니다.</translation>
     </message>
     <message>
-      <source>There are no topics yet.</source>
-      <translation>아직 토픽이 없습니다.</translation>
-    </message>
-    <message>
       <source>Write record…</source>
       <translation>레코드 쓰기…</translation>
     </message>
