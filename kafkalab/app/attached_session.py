@@ -8,7 +8,6 @@ from PySide6.QtWidgets import QApplication
 from kafkalab.app.attached_focus import focus_of
 from kafkalab.app.hosts import AttachedHost, DeferredReader
 from kafkalab.app.session import Session
-from kafkalab.ui.bridge.attention import Attention
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.features.clusters.attached import AttachedWindow
@@ -28,7 +27,6 @@ class AttachedSession(Session):
         super().__init__(app, switcher, settings, cluster, CommandGateway(host, node_name=cluster.node_name), reader)
         self.host = host
         AttachedWindow(self.window.context, cluster).first_contact.connect(self._opened)
-        self.attention = Attention(self.window)
         self.attention.changed.connect(host.set_attended)
         context = self.window.context
         context.stage.tab_changed.connect(self._update_focus)

@@ -39,13 +39,21 @@ class DeferredReader:
     def __init__(self) -> None:
         self._reader: HubSubscription | None = None
         self._attached = threading.Event()
+        self._is_resting = False
 
     def attach(self, hub: TelemetryHub) -> None:
         """Start reading from a telemetry hub. Only the first call has an effect."""
         if self._reader is None:
             self._reader = hub.open_reader()
             self._reader.wakes_for_counters = False
+            self._reader.set_resting(self._is_resting)
             self._attached.set()
+
+    def set_resting(self, is_resting: bool, /) -> None:
+        """See :meth:`HubSubscription.set_resting`."""
+        self._is_resting = is_resting
+        if self._reader is not None:
+            self._reader.set_resting(is_resting)
 
     def wait_changed(self, timeout_s: float, /) -> bool:
         """Wait for new telemetry. If no telemetry hub is attached yet, wait until one is attached. Return False on timeout."""
@@ -134,6 +142,11 @@ class RestartableHost(ClusterProxy):
     def wait_until_ready(self, timeout: float) -> None:
         """Wait until records can be written."""
         self.running().wait_until_ready(timeout)
+
+    def set_resting(self, is_resting: bool) -> None:
+        """See :meth:`RemoteClusterHost.set_resting`. A window does not rest while its cluster is down or starting."""
+        if (host := self._host) is not None:
+            host.set_resting(is_resting)
 
     def forward(self, method: str, /, *args: Any, **named: Any) -> Any:
         """Run a command or query on the cluster that is currently open."""

@@ -67,6 +67,7 @@ class LessonWindow(QObject):
         self.window.setWindowTitle(window_title(f"{lesson.title} – KafkaLab"))
         self.window.log_file = replaced.log_file
         context = self.window.context
+        context.attention.keep_awake(lambda: True)
         context.restrict(pages=lambda page, tab: "", actions=_unavailable_reason)
         self.guide = Guide(context, entry, is_mystery=lesson.is_mystery)
         self.guide.show_view(first_view(lesson))

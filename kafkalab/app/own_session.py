@@ -82,6 +82,7 @@ class DesktopApp(Session):
         host.on_ended = self._cluster_ended.emit
         self._cluster_ended.connect(self._report_exit, Qt.ConnectionType.QueuedConnection)
         gateway.finished.connect(self._command_finished)
+        self.attention.resting_changed.connect(host.set_resting)
 
     async def run(self) -> Switch | None:
         switch = await super().run()

@@ -60,6 +60,9 @@ class Session(QObject):
         meter = FrameMeter()
         self.window = MainWindow(cluster, gateway, settings, meter=meter)
         self.pump = EventPump(reader, self.window.history, meter=meter, parent=self)
+        self.attention = self.window.context.attention
+        self.attention.resting_changed.connect(self.pump.set_resting)
+        self.attention.start()
         self.lessons = LessonHost(self.window)
         install_switching(self.window.context, switcher)
         keep_programs(self.window.context, switcher.current.key)

@@ -32,6 +32,8 @@ HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_all_gone
 CHANGES_NODES: Final = frozenset(
     {"start", "add_broker", "remove_broker", "add_controller", "remove_controller", "migrate_to_kraft", "roll_back_migration"}
 )
+IN_ORDER: Final = frozenset({"set_resting"})
+"""The calls that must take effect in the order in which they were sent. They do not block."""
 
 
 class HostProcess:
@@ -70,6 +72,10 @@ class HostProcess:
             if self._host is not None:
                 self._close_workload(self._host)
                 self._host.close()
+
+    def set_resting(self, is_resting: bool) -> None:
+        """Send the parent fewer gauges while its window rests."""
+        self._link.set_resting(is_resting)
 
     def call_workload(self, address: str, method: str, *args: Any) -> Any:
         """Call a method on the demo traffic generator, which is created on first use.
@@ -135,7 +141,8 @@ def main() -> int:
         process = HostProcess(link)
         while isinstance(call := link.take(), RemoteCall):
             # Use a separate thread, so that a kill command does not have to wait for a controlled shutdown that is in progress.
-            link.execute_in_thread(call, partial(process.execute, call))
+            execute = link.execute if call.name in IN_ORDER else link.execute_in_thread
+            execute(call, partial(process.execute, call))
         process.close()
     return 0
 

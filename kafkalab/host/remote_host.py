@@ -122,6 +122,10 @@ class RemoteClusterHost(ClusterProxy):
             if self.failure is None:
                 raise
 
+    def set_resting(self, is_resting: bool) -> None:
+        """Receive gauges only once a second, or at the full pace again. Events are never delayed. Does not wait for the child."""
+        self._child.call("set_resting", is_resting)
+
     @property
     def pid(self) -> int:
         """The child's process id."""

@@ -24,6 +24,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import Link, LinkKind
+from kafkalab.ui.model.core.states import HealthLevel
 from kafkalab.ui.shell.actions.exports import Exports
 from kafkalab.ui.shell.actions.help import TITLE, Help
 from kafkalab.ui.shell.actions.palette import CommandPalette
@@ -51,7 +52,6 @@ from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import LinkLabel
 from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.row_table import RowTable
-from kafkalab.ui.widgets.windows import visible_windows
 
 WIDTH_MIN, HEIGHT_MIN = 820, 520
 SLOW_MS: Final = 120
@@ -150,6 +150,9 @@ class MainWindow(QMainWindow):
         self._tick.timeout.connect(preload_next)
         self._tick.start()
 
+        self._attention = context.attention
+        self._attention.keep_awake(self._has_something_to_follow)
+        self._attention.resting_changed.connect(self._set_resting)
         context.player.played.connect(self._show_replay_changes)
         context.menu_requested.connect(self.show_context_menu)
         context.explanation_requested.connect(self.explain)
@@ -255,14 +258,17 @@ class MainWindow(QMainWindow):
     def apply(self, changes: ChangeSet) -> None:
         """Display the changes to the live model. If the user has rewound to an earlier time, only the timeline is updated."""
         self.timeline.apply(changes)
-        self.history.is_in_background = is_out_of_sight = self._is_fully_minimized()
-        can_wait_for_restore = changes.parts <= _TRAFFIC_PARTS and is_out_of_sight
+        self._attention.update()
+        can_wait_for_restore = changes.parts <= _TRAFFIC_PARTS and not self._attention.is_in_sight
         if not self.context.is_past and not can_wait_for_restore:
             self._show(changes)
 
-    def _is_fully_minimized(self) -> bool:
-        """Whether the window is minimized and none of its dialogs or floating docks are visible."""
-        return self.isMinimized() and not any(child.parent() is not None for child in visible_windows())
+    def _has_something_to_follow(self) -> bool:
+        """Whether an outage is under way, which the history should have in full detail, or the history is being played."""
+        return self.history.live.health.level is not HealthLevel.HEALTHY or self.context.player.is_playing
+
+    def _set_resting(self, is_resting: bool) -> None:
+        self.history.is_resting = is_resting
 
     def changeEvent(self, event: QEvent) -> None:
         """Bring all views up to date when a minimized window is restored."""
@@ -283,7 +289,8 @@ class MainWindow(QMainWindow):
         self.sidebar.apply(changes, self.cluster.now_ms)
         self._pending.is_jump |= changes.is_jump
         self._pending.parts |= changes.parts
-        if changes.is_jump or Part.STATUSES in changes or (Part.RATES in changes and self._offset_lags() != self._shown_lags):
+        is_sample_urgent = Part.RATES in changes and (self._attention.is_resting or self._offset_lags() != self._shown_lags)
+        if changes.is_jump or Part.STATUSES in changes or is_sample_urgent:
             # Refresh the labels now. Tables always show the latest lag, so a delayed label would be inconsistent with the tables.
             self._slow.stop()
             self._refresh_slowly()
@@ -332,7 +339,8 @@ class MainWindow(QMainWindow):
                 self._closing_overlay.refresh()
 
     def _on_second_tick(self) -> None:
-        if not self._is_fully_minimized():
+        is_refreshed_by_samples = self._attention.is_resting and not self.context.is_past
+        if self._attention.is_in_sight and not is_refreshed_by_samples:
             self.past_bar.refresh()
             self._slow.stop()
             self._refresh_slowly()

@@ -68,19 +68,34 @@ class HubSubscription:
         self._changed: set[LevelKey] = set()
         self._news = threading.Condition(hub._lock)
         self._waiting = False
+        self._is_resting = False
         self.wakes_for_counters = True
         """Whether the reader is woken up when another process updates a counter. Readers that also poll on a timer can set this to
         False.
         """
 
+    @property
+    def is_resting(self) -> bool:
+        """See :meth:`set_resting`."""
+        return self._is_resting
+
+    def set_resting(self, is_resting: bool) -> None:
+        """While a reader rests, only events end its waits. It still drains every changed gauge, and other readers are not affected."""
+        with self._news:
+            self._is_resting = is_resting
+            self._news.notify_all()
+
     def wait_changed(self, timeout_s: float) -> bool:
         """Wait until new telemetry is available. Return False on timeout."""
         with self._news:
-            if not self._events and not self._changed:
+            if not self._has_news():
                 self._waiting = True
                 self._news.wait(timeout_s)
                 self._waiting = False
-            return bool(self._events or self._changed)
+            return self._has_news()
+
+    def _has_news(self) -> bool:
+        return bool(self._events or (self._changed and not self._is_resting))
 
     def wake(self) -> None:
         """Wake the waiting reader even if no new telemetry is available."""
@@ -174,7 +189,7 @@ class TelemetryHub:
                 return
             for reader in self._readers:
                 reader._changed.add(key)
-                if reader._waiting:
+                if reader._waiting and not reader._is_resting:
                     reader._news.notify()
 
     def _store(self, key: LevelKey, value: Level | None, node_id: int | None) -> None:
@@ -218,7 +233,7 @@ class TelemetryHub:
                     if len(reader._events) == reader._events.maxlen:
                         reader._dropped += 1
                     reader._events.append(event)
-                if reader._waiting and (reader.wakes_for_counters or not are_counters):
+                if reader._waiting and (events or not reader._is_resting) and (reader.wakes_for_counters or not are_counters):
                     reader._news.notify()
 
     def open_reader(self, events_kept_max: int = EVENTS_KEPT_MAX, *, topic: str | None = None) -> HubSubscription:

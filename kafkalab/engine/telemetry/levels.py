@@ -40,6 +40,8 @@ from kafkalab.engine.telemetry.storage import DeletedSegment, SentFetch
 from kafkalab.engine.telemetry.streams import StreamsFacts
 
 LEVEL_INTERVAL_MS: Final = 50.0
+RESTING_INTERVAL_MS: Final = 1_000.0
+"""How often a window that nobody is watching receives gauges. The nodes sample them as usual, for the other readers."""
 SEGMENTS_INTERVAL_MS: Final = 500.0
 """The reporting interval for segment telemetry. It is longer than the default, because usually nothing changes except the segment size."""
 LOGS_INTERVAL_MS: Final = 200.0

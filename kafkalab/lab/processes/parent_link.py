@@ -17,6 +17,7 @@ from typing import IO, Any, Final
 
 from kafkalab.compat.modules import logger_name
 from kafkalab.engine.telemetry.hub import HubSubscription
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.lab.processes.frames import SHARED_ERRORS, RemoteAnswer, RemoteCall, RemoteError, encode_frame, read_frame
 from kafkalab.lab.processes.log_format import log_to_stderr
 from kafkalab.lab.processes.signals import handle_signals
@@ -25,6 +26,8 @@ _log = logging.getLogger(logger_name(__name__))
 
 EVENTS_PER_FRAME_MAX: Final = 1_000
 STATUS_INTERVAL_S: Final = 0.5
+RESTING_LEAD_MS: Final = 125.0
+"""A resting parent reads its gauges on each full second of the wall clock. They are sent this much earlier, so that they are fresh."""
 WINDOWS_SHUTDOWN_LEVEL: Final = 0x27F
 """The child's Windows shutdown priority, just below the parent's default of 0x280.
 
@@ -96,6 +99,11 @@ class ParentLink:
         self._reporter = threading.Thread(target=self._report, args=(reader, interval_s), name="kafkalab-telemetry", daemon=True)
         self._reporter.start()
 
+    def set_resting(self, is_resting: bool) -> None:
+        """While the parent rests, gauges are sent only once a second, and along with events and replies."""
+        assert self._reader is not None, "report() has been called"
+        self._reader.set_resting(is_resting)
+
     def send(self, kind: str, value: Any) -> None:
         """Send the parent process a one-way message, as opposed to an RPC reply."""
         self._write(encode_frame(kind, value))
@@ -144,7 +152,8 @@ class ParentLink:
     def _report(self, reader: HubSubscription, interval_s: float) -> None:
         status_due_s = 0.0
         while not self._closing.is_set():
-            if reader.wait_changed(STATUS_INTERVAL_S):
+            is_resting = reader.is_resting
+            if reader.wait_changed(_until_resting_batch_s() if is_resting else STATUS_INTERVAL_S) or is_resting:
                 # All nodes sample their metrics at the same time. Wait briefly, so that all the samples can be sent together.
                 self._closing.wait(interval_s)
                 self.send_telemetry()
@@ -157,6 +166,10 @@ class ParentLink:
         with self._lock, suppress(OSError):
             self._output.write(frame)
             self._output.flush()
+
+
+def _until_resting_batch_s() -> float:
+    return (RESTING_INTERVAL_MS - (time.time() * 1000 + RESTING_LEAD_MS) % RESTING_INTERVAL_MS) / 1000
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from typing import Final, Protocol
 from PySide6.QtCore import QObject, Qt, QTimer, Signal, SignalInstance
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS, Level, LevelKey
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.rates import SAMPLE_INTERVAL_MS
@@ -30,7 +30,7 @@ IDLE_AFTER: Final = 60
 any sooner would make it stutter.
 """
 NEWS_WAIT_S: Final = 5.0
-REST_FACTOR: Final = 3
+PAUSE_FACTOR: Final = 3
 """The length of the pause after each poll, as a multiple of the CPU time that the poll took. The pause gives the UI time to handle input
 and repaint. It is capped at the idle poll interval.
 """
@@ -47,6 +47,9 @@ class HubReader(Protocol):
 
     def wake(self) -> None:
         """End the current wait early."""
+
+    def set_resting(self, is_resting: bool, /) -> None:
+        """Choose whether only events end a wait."""
 
 
 def wall_ms() -> float:
@@ -75,7 +78,8 @@ class EventPump(QObject):
         self._reader = reader
         self._now_ms = now_ms
         self._quiet = 0
-        self._rest_until_s = 0.0
+        self._is_resting = False
+        self._pause_until_s = 0.0
         self._timer = QTimer(self)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
         self._timer.setInterval(PUMP_INTERVAL_MS)
@@ -110,6 +114,14 @@ class EventPump(QObject):
         """Whether telemetry is being polled."""
         return self._timer.isActive()
 
+    def set_resting(self, is_resting: bool) -> None:
+        """While the window rests, poll once a second and whenever an event arrives. Fewer and larger batches are much cheaper."""
+        self._is_resting = is_resting
+        self._reader.set_resting(is_resting)
+        if not is_resting:
+            self._quiet = 0
+            self._timer.setInterval(PUMP_INTERVAL_MS)
+
     def pump_once(self) -> None:
         """Poll once."""
         self.meter.end_frame()
@@ -120,25 +132,24 @@ class EventPump(QObject):
             if change:
                 self.changed.emit(change)
         has_backlog = len(events) == EVENTS_PER_FRAME_MAX
-        rest_ms = 0 if has_backlog else min(int(REST_FACTOR * (time.thread_time() - started_s) * 1000), IDLE_INTERVAL_MS)
-        self._rest_until_s = time.monotonic() + rest_ms / 1000
+        pause_ms = 0 if has_backlog else min(int(PAUSE_FACTOR * (time.thread_time() - started_s) * 1000), IDLE_INTERVAL_MS)
+        self._pause_until_s = time.monotonic() + pause_ms / 1000
         self._quiet = 0 if events else self._quiet + 1
-        # A minimized window shows nothing, so it can take fewer and larger batches, which are much cheaper.
-        is_unwatched = isinstance(self.model, ModelHistory) and self.model.is_in_background and not has_backlog
-        if self._quiet >= IDLE_AFTER and not is_unwatched:
+        if self._quiet >= IDLE_AFTER or (self._is_resting and not has_backlog):
             self._wants_news.set()
-        elif self.is_running:
-            self._wants_news.clear()
-        if self._quiet >= IDLE_AFTER or is_unwatched:
             # Wake up one millisecond after the next sample is due.
-            self._timer.setInterval(max(IDLE_INTERVAL_MS - int(self._now_ms()) % IDLE_INTERVAL_MS + 1, rest_ms))
-        elif rest_ms > PUMP_INTERVAL_MS or self._timer.interval() != PUMP_INTERVAL_MS:
-            self._timer.setInterval(max(PUMP_INTERVAL_MS, rest_ms))
+            interval_ms = int(RESTING_INTERVAL_MS) if self._is_resting else IDLE_INTERVAL_MS
+            self._timer.setInterval(max(interval_ms - int(self._now_ms()) % interval_ms + 1, pause_ms))
+            return
+        if self.is_running:
+            self._wants_news.clear()
+        if pause_ms > PUMP_INTERVAL_MS or self._timer.interval() != PUMP_INTERVAL_MS:
+            self._timer.setInterval(max(PUMP_INTERVAL_MS, pause_ms))
 
     def _on_telemetry(self) -> None:
         # Do not poll on every notification, because that would freeze the app. Notifications pile up during a slow poll. If each one
         # triggered another poll, the backlog would keep growing.
-        if self.is_running and self._wants_news.is_set() and time.monotonic() >= self._rest_until_s:
+        if self.is_running and self._wants_news.is_set() and time.monotonic() >= self._pause_until_s:
             self.pump_once()
 
 

@@ -79,6 +79,8 @@ class RequestFeed(QObject):
         self.snapshot: Snapshot | None = None
         self.until_ms: Callable[[], float | None] = lambda: None
         """A callback that returns the displayed time if the UI has been rewound, or None in the live view."""
+        self.is_resting: Callable[[], bool] = lambda: False
+        """A callback that returns whether nobody is watching. The list is then updated after the longest pause."""
         self._host = cast("CapturedRequests", gateway.host)
         self._jobs = jobs
         self._prepare = prepare
@@ -149,7 +151,8 @@ class RequestFeed(QObject):
         assert self._job is not None
         is_replaced, self._job = self._job.cancelled.is_set(), None
         if self.listing is not None:
-            self._pause.start(0 if is_replaced else round(min(PAUSE_MAX_MS, max(PAUSE_MS, PAUSE_PER_WORK * self._worked_ms))))
+            shortest_ms = PAUSE_MAX_MS if self.is_resting() else PAUSE_MS
+            self._pause.start(0 if is_replaced else round(min(PAUSE_MAX_MS, max(shortest_ms, PAUSE_PER_WORK * self._worked_ms))))
 
     # --- outside the Qt thread -------------------------------------------------------------------
 

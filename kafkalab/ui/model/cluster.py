@@ -175,7 +175,6 @@ class ClusterModel:
         self._sampled_at_ms = -1.0
         self.is_skimming = False
         """Whether rates and lags are sampled only every :data:`SKIM_INTERVAL_MS`. All telemetry is still applied."""
-        self._has_skimmed = False  # since the last sample
         self._event_handlers = merge(
             (
                 self._nodes.event_handlers,
@@ -500,7 +499,6 @@ class ClusterModel:
         if dropped != self.dropped:
             self.dropped = dropped
             change.parts.add(Part.DROPPED)
-        self._has_skimmed |= self.is_skimming
         if self._sampled_at_ms < 0:
             self._sampled_at_ms = now_ms
         elif is_sample_due(self._sampled_at_ms, now_ms, SKIM_INTERVAL_MS if self.is_skimming else SAMPLE_INTERVAL_MS):
@@ -555,6 +553,7 @@ class ClusterModel:
         self._quorum_tracker.apply_levels(kinds, now_ms, change)
         self._ensemble_tracker.apply_levels(kinds, now_ms, change)
         self._partitions.apply_levels(kinds, now_ms, change)
+        self._partitions.commits.start_batch(now_ms)
         self._replicas.apply_levels(kinds, now_ms, change)
         for key, group in kinds.of(lv.GroupKey):
             if group is None or not self.is_superseded(group.coordinator_id):
@@ -679,11 +678,10 @@ class ClusterModel:
         self._nodes.sample(span_ms)
         self.produce_rate = sum(node.produced.rate for node in self.nodes.values())
         self.fetch_rate = sum(node.fetched.rate for node in self.nodes.values())
-        if self._has_skimmed:
+        if span_ms >= 2 * SAMPLE_INTERVAL_MS:
             lag_histories = (group.lag_history for group in self.groups.values() if group.partitions)
             for history in (self.produce_history, self.fetch_history, *lag_histories):
                 history.hold_until(self.now_ms)
-        self._has_skimmed = False
         self.produce_history.add(self.now_ms, self.produce_rate)
         self.fetch_history.add(self.now_ms, self.fetch_rate)
         self._replicas.sample(span_ms)

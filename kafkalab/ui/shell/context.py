@@ -13,6 +13,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMainWindow, QMenu, QWidget
 
 from kafkalab.analysis.ranking import Rank
+from kafkalab.ui.bridge.attention import Attention
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.command_gateway import CommandFailure, CommandGateway, CommandResult
 from kafkalab.ui.bridge.jobs import Job, Jobs
@@ -83,6 +84,7 @@ class WindowContext(QObject):
     ) -> None:
         super().__init__(window)
         self.window = window
+        self.attention = Attention(window)
         self.player = Player(live, self, has_cluster=has_cluster)
         cluster = self.cluster = self.player.shown
         """The cluster model at the point in time being viewed. Seeking replaces the model's components, so views must not keep references
@@ -250,6 +252,8 @@ class WindowContext(QObject):
         self.selection.changed.connect(picture.set_selection)
         self.appearance.changed.connect(lambda: picture.set_reduce_motion(self.appearance.reduced_motion))
         self.appearance.zoom_changed.connect(picture.set_zoom_level)
+        self.attention.resting_changed.connect(picture.set_resting)
+        picture.is_resting = self.attention.is_resting
         picture.zoom_level = self.appearance.zoom_level
         picture.set_selection(self.selection.link)
         picture.set_reduce_motion(self.appearance.reduced_motion)

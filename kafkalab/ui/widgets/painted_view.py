@@ -62,6 +62,8 @@ class PaintedView(QWidget):
         self.terms = TermPlaces(self)
         self.selection: Link | None = None
         self.reduce_motion = False
+        self.is_resting = False
+        """Whether nobody is watching. The view then follows the model, but does not animate."""
         self.zoom_level = 1.0
         """The user's zoom level for all diagrams."""
         self.magnification = 1.0
@@ -92,6 +94,10 @@ class PaintedView(QWidget):
         """Switch animation off or on."""
         self.reduce_motion = reduce
         self.update()
+
+    def set_resting(self, is_resting: bool) -> None:
+        """Suspend or resume animation."""
+        self.is_resting = is_resting
 
     def set_zoom_level(self, level: float) -> None:
         """Apply the user's zoom level."""

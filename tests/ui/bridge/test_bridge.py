@@ -17,6 +17,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import NodePaused
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.lab.errors import HostError, PortInUse, RequestRejected
 from kafkalab.ui.bridge import frame_meter
 from kafkalab.ui.bridge.calls import call
@@ -26,7 +27,6 @@ from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import Link
-from kafkalab.ui.model.rewind.history import ModelHistory
 from tests.support.window import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost
 
@@ -101,13 +101,13 @@ def test_new_telemetry_wakes_an_idle_pump(qtbot: QtBot) -> None:
     pump.stop()
 
 
-def test_a_minimized_window_polls_rarely_unless_events_are_backed_up(qtbot: QtBot) -> None:
-    hub, history = TelemetryHub(), ModelHistory(ClusterModel())
-    pump = EventPump(hub.open_reader(), history, now_ms=lambda: 0.0)
-    history.is_in_background = True
+def test_a_resting_window_polls_rarely_unless_events_are_backed_up(qtbot: QtBot) -> None:
+    hub = TelemetryHub()
+    pump = EventPump(hub.open_reader(), ClusterModel(), now_ms=lambda: 0.0)
+    pump.set_resting(True)
     hub.emit(NodePaused(at_ms=1.0, node_id=1, cause="you"))
     pump.pump_once()
-    assert pump._timer.interval() >= IDLE_INTERVAL_MS
+    assert pump._timer.interval() >= RESTING_INTERVAL_MS
     for at in range(EVENTS_PER_FRAME_MAX + 1):
         hub.emit(NodePaused(at_ms=float(at), node_id=1, cause="you"))
     pump.pump_once()

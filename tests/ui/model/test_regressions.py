@@ -129,9 +129,12 @@ def test_slow_writes_are_shown_as_slow() -> None:
     assert tell(1_810, end + 12, end + 5) == "yes, after 1.80 s"
     assert tell(1_860, end + 12, end + 12) == "yes: 3 in sync ≥ 2"
     tell(1_900, end + 13, end + 12)
+    tell(2_300, end + 13, end + 12)
     assert tell(2_700, end + 13, end + 13) == "yes, after 0.80 s"
     model.apply([], {}, 0, cluster.now_ms + 9_000)
     assert write_outlook(partition, 2).answers[2].text == "yes: 3 in sync ≥ 2", "that was long ago"
+    tell(10_000, end + 14, end + 13)
+    assert tell(11_000, end + 14, end + 14) == "yes: 3 in sync ≥ 2", "a resting window cannot tell when in that second it was committed"
 
 
 # --- the ISR within the session time after a kill -----------------------------------------------------------

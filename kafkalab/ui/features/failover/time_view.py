@@ -13,6 +13,7 @@ from PySide6.QtCore import QPointF, Qt, QTimer
 from PySide6.QtGui import QHideEvent, QKeyEvent, QMouseEvent, QPaintEvent, QResizeEvent, QShowEvent, QWheelEvent
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.widgets.painted_view import PaintedView
 
@@ -69,6 +70,11 @@ class TimeView(PaintedView):
         """Scroll so that ``end_ms`` is at the right edge. If that time is in the future, follow the current time instead."""
         self.stop_at(-1.0 if end_ms >= self.model.now_ms else end_ms)
 
+    def set_resting(self, is_resting: bool) -> None:
+        """Scroll only once a second while nobody is watching."""
+        super().set_resting(is_resting)
+        self._update_timer()
+
     def stop_at(self, end_ms: float) -> None:
         """Keep scrolling automatically until ``end_ms`` reaches the right edge of the view, and then stop."""
         self._end_ms = end_ms
@@ -94,7 +100,8 @@ class TimeView(PaintedView):
     def _update_timer(self) -> None:
         if self.isVisible() and self.follows:
             # Redraw each time the axis has moved by two pixels. A higher frame rate would make no visible difference.
-            self._timer.setInterval(int(min(max(self.span_ms / self.bands_width() * 2, REDRAW_INTERVAL_MS), 1_000)))
+            shortest_ms = RESTING_INTERVAL_MS if self.is_resting else REDRAW_INTERVAL_MS
+            self._timer.setInterval(int(min(max(self.span_ms / self.bands_width() * 2, shortest_ms), 1_000)))
             if not self._timer.isActive():
                 self._timer.start()
         else:

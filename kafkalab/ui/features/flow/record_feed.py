@@ -108,6 +108,8 @@ class RecordFeed(QObject):
 
     def _schedule(self) -> None:
         delay_ms = self._pause_ms if self._reads_left > 1 else max(self._pause_ms, RECHECK_MS)
+        if self._context.attention.is_resting:
+            delay_ms = PAUSE_MAX_MS
         if self._reads_left and self._job is None and (not self._timer.isActive() or self._timer.remainingTime() > delay_ms):
             self._timer.start(delay_ms)
 

@@ -165,9 +165,9 @@ class TopicView(Canvas):
 
     def _can_wait_for_rates(self) -> bool:
         """Whether new records can be drawn with the next update of the traffic rates. While markers are moving, that is still before a
-        record's marker reaches its broker, and it saves drawing each step of the replication.
+        record's marker reaches its broker, and it saves drawing each step of the replication. While nobody is watching, there is no hurry.
         """
-        return bool(self._traveling) and not self._context.is_past and self.source.followed is None
+        return (self.is_resting or bool(self._traveling)) and not self._context.is_past and self.source.followed is None
 
     def _follow_position(self) -> None:
         if self.source.has_position_moved:
@@ -207,6 +207,10 @@ class TopicView(Canvas):
 
     def set_reduce_motion(self, reduce: bool) -> None:
         super().set_reduce_motion(reduce)
+        self.refresh()
+
+    def set_resting(self, is_resting: bool) -> None:
+        super().set_resting(is_resting)
         self.refresh()
 
     def _highlighted_link(self) -> Link | None:
@@ -290,7 +294,7 @@ class TopicView(Canvas):
         marks, busy_routes, now_ms = self.marks, self.placed.busy_routes, self._clock_ms()
         if journey is not None and replay_ms is not None:
             marks, busy_routes, now_ms = journey.replay_marks(), [], replay_ms
-        if self.reduce_motion:
+        if self.reduce_motion or self.is_resting:
             marks, busy_routes = [], []
         self._traveling = place_marks(marks, self.drawing, now_ms, measure_text)
         self.set_moving([*place_dots(busy_routes, self.drawing, now_ms), *(figure for pill in self._traveling.values() for figure in pill)])

@@ -200,7 +200,7 @@ class ClusterView(PaintedView):
         self.update()
 
     def _wanted_interval_ms(self) -> int:
-        if self.reduce_motion or not self.pace or not self.isVisible() or self.window().isMinimized():
+        if self.reduce_motion or self.is_resting or not self.pace or not self.isVisible() or self.window().isMinimized():
             return 0
         if self.traffic.top_speed * CALM_INTERVAL_MS / 1000 > CALM_STEP_PX:
             return ANIMATION_INTERVAL_MS
@@ -229,6 +229,11 @@ class ClusterView(PaintedView):
     def set_reduce_motion(self, reduce: bool) -> None:
         """Enable or disable reduced motion, which replaces the moving dots with arrowheads."""
         super().set_reduce_motion(reduce)
+        self._animate_if_needed()
+
+    def set_resting(self, is_resting: bool) -> None:
+        """Stop or restart the moving dots."""
+        super().set_resting(is_resting)
         self._animate_if_needed()
 
     def set_pace(self, pace: float) -> None:

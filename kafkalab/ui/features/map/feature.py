@@ -123,5 +123,6 @@ def _add_tour(context: WindowContext, offers: Offers) -> None:
             return tr("The tour kills a broker, so it is only available on your own local cluster.")
         return tr("The tour is already running.") if offers.are_hidden else ""
 
+    context.attention.keep_awake(lambda: offers.are_hidden and context.attention.is_on_screen)
     tip = tr("A one-minute introduction to the cluster map, failover and connecting a client")
     context.registry.add(Action("help.tour", tr("Take the tour"), start, menu="Help", order=10, tip=tip, why_not=why_not))

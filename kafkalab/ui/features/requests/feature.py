@@ -57,6 +57,7 @@ class _Requests:
         from kafkalab.ui.bridge.request_feed import RequestFeed
 
         feed = RequestFeed(self._context, self._context.gateway, self._context.jobs, self._wording.of)
+        feed.is_resting = lambda: self._context.attention.is_resting
         feed.until_ms = lambda: self._context.player.at_ms if self._context.is_past else None
         feed.advanced.connect(self._on_snapshot)
         return feed

@@ -5,10 +5,12 @@ from __future__ import annotations
 from array import array
 from typing import Final
 
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
+
 SAMPLE_INTERVAL_MS: Final = 250.0
 """The sampling interval. All rates are sampled at the same time, so that individual rates add up to the totals."""
-SKIM_INTERVAL_MS: Final = 1_000.0
-"""The sampling interval for uneventful periods while the window is minimized or a recording is loading."""
+SKIM_INTERVAL_MS: Final = RESTING_INTERVAL_MS
+"""The sampling interval for uneventful periods while the window rests or a recording is loading."""
 WINDOW_SAMPLES: Final = 4
 """The number of samples that a rate is averaged over. Together they cover one second."""
 HISTORY_POINTS_MAX: Final = 480

@@ -47,12 +47,12 @@ CHECKPOINT_TIME_SHARE: Final = 0.03
 seeking.
 """
 BACKGROUND_FACTOR: Final = 5
-"""The CPU time thresholds that trigger a checkpoint are multiplied by this factor while the window is minimized, and in a file except for
+"""The CPU time thresholds that trigger a checkpoint are multiplied by this factor while the window rests, and in a file except for
 ``DETAIL_BEFORE_MS`` before the moment at which it opens.
 """
 DETAIL_BEFORE_MS: Final = 30_000.0
 DETAIL_AFTER_MS: Final = 5_000.0
-"""The model is skimmed while the window is minimized or a file is loading, except for ``DETAIL_BEFORE_MS`` before the moment at which the
+"""The model is skimmed while the window rests or a file is loading, except for ``DETAIL_BEFORE_MS`` before the moment at which the
 file opens, for ``DETAIL_AFTER_MS`` after each event, and while the cluster is unhealthy. A replay is never skimmed.
 """
 PACK_S: Final = 0.003
@@ -94,8 +94,8 @@ class ModelHistory:
         self.edits: list[tuple[float, Edit]] = []
         """The model changes that did not come from telemetry. Each is stored with the time of the preceding telemetry batch."""
         self.end_ms = 0.0
-        self.is_in_background = False
-        """Whether the window is minimized. Fewer checkpoints are then taken, which saves CPU time but makes later seeks slower."""
+        self.is_resting = False
+        """Whether the window rests. Fewer checkpoints are then taken, which saves CPU time but makes later seeks slower."""
         self._bounds: tuple[float, float] = MINUTES, SIZE_MB
         self._is_file = False
         self._opens_at_ms = self._last_event_ms = 0.0
@@ -161,7 +161,7 @@ class ModelHistory:
         return self._is_unseen(now_ms) and is_calm
 
     def _is_unseen(self, at_ms: float) -> bool:
-        return not 0 <= self._opens_at_ms - at_ms <= DETAIL_BEFORE_MS if self._is_file else self.is_in_background
+        return not 0 <= self._opens_at_ms - at_ms <= DETAIL_BEFORE_MS if self._is_file else self.is_resting
 
     def note(self, event: Event) -> None:
         """Add an event that originates in the UI, such as a user command, to the next batch of telemetry."""
@@ -190,7 +190,7 @@ class ModelHistory:
             return True
         if self._checkpoint_cost_ms > gap_ms * CHECKPOINT_TIME_SHARE:
             return False
-        replay_s = self._replay_s / BACKGROUND_FACTOR if self.is_in_background or self._is_unseen(self.end_ms) else self._replay_s
+        replay_s = self._replay_s / BACKGROUND_FACTOR if self._is_unseen(self.end_ms) else self._replay_s
         return replay_s >= (REPLAY_S if gap_ms >= CHECKPOINT_GAP_MIN_MS else BURST_S)
 
     def _pack(self) -> bool:

@@ -28,13 +28,21 @@ class Commits:
     def __init__(self) -> None:
         self._uncommitted: dict[TopicPartition, Partition] = {}
         self._slow: dict[TopicPartition, Partition] = {}
+        self._batch_ms = 0.0
+        self._unseen_ms = 0.0
+
+    def start_batch(self, now_ms: float) -> None:
+        """Note that gauges have arrived. After a long gap, as in a resting window, a commit may have finished at the start of the gap."""
+        gap_ms = now_ms - self._batch_ms
+        self._unseen_ms = gap_ms if gap_ms >= SLOW_COMMIT_MS else 0.0
+        self._batch_ms = now_ms
 
     def update(self, partition: Partition, moved: bool, level: ReplicaLevel, now_ms: float) -> None:
         """Apply the offsets reported by a partition leader. ``moved`` is True if the high watermark changed."""
         tp = partition.topic_partition
         if 0 <= partition.awaited_offset <= level.high_watermark:
             took_ms = now_ms - partition.awaited_since_ms
-            partition.slow_commit_ms = took_ms if took_ms >= SLOW_COMMIT_MS else 0.0
+            partition.slow_commit_ms = took_ms if took_ms - self._unseen_ms >= SLOW_COMMIT_MS else 0.0
             if partition.slow_commit_ms:
                 self._slow[tp], partition.slow_commit_at_ms = partition, now_ms
             partition.awaited_offset = -1

@@ -23,9 +23,9 @@ from kafkalab.ui.model.core.entities import Node, Quorum, Session
 from kafkalab.ui.model.core.feed import EventHandlers
 from kafkalab.ui.model.core.states import DOWN_STATES, NodeState
 
-REPORTS_WITHIN_MS: Final = 1_000.0
+REPORTS_WITHIN_MS: Final = 1.5 * lv.RESTING_INTERVAL_MS
 """The longest expected interval between two counter updates from an online node. The counters change even without client traffic, because
-the node's followers send requests twice a second.
+the node's followers send requests twice a second, but a resting window receives them only once a second.
 """
 EPOCH_UNKNOWN: Final = -2
 """A placeholder for a broker's previous epoch. It is used when a broker starts before the controller has reported any epoch for it."""

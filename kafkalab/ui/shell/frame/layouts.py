@@ -85,6 +85,12 @@ class Layouts(QObject):
         QShortcut(QKeySequence("Ctrl+="), self._window).activated.connect(zoom_in.trigger)
         self._save = add(Action("layout.save", tr("Save layout as…"), self._ask_for_name))
         self._fill_menu()
+        context.attention.keep_awake(self._is_presenting)
+
+    def _is_presenting(self) -> bool:
+        """Whether the window fills the screen, or has the enlarged diagrams and hidden sidebar of the presentation layout."""
+        has_layout = self._context.appearance.zoom_level >= PRESENTATION_ZOOM and self._docks[SIDEBAR].isHidden()
+        return (has_layout or self._window.isFullScreen()) and self._context.attention.is_on_screen
 
     def restore_last(self) -> None:
         """Restore the window layout from the previous session."""

@@ -182,7 +182,7 @@ class LogPicture(PaintedView):
         moved = new.axis.first - old.axis.first
         if (old.lane.partition, old.axis.span) != (new.lane.partition, new.axis.span) or not 0 <= moved < new.axis.span / 2:
             self._glide.stop()
-        elif moved and new.axis.has_cells and self.viewport.follows and not (self.reduce_motion or self._is_dragging):
+        elif moved and new.axis.has_cells and self.viewport.follows and not (self.reduce_motion or self.is_resting or self._is_dragging):
             distance = moved * new.axis.step + self._remaining_glide()
             self._glide.stop()
             self._glide.setStartValue(distance)

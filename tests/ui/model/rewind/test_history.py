@@ -155,13 +155,11 @@ def test_two_moments_differ_in_leaders_assignments_settings_and_offsets(story: S
     assert ("orders-0", "replicas") not in found
 
 
-@pytest.mark.parametrize(("is_in_background", "expected"), [(False, 2 * BACKGROUND_FACTOR), (True, 2)])
-def test_a_minimized_window_takes_fewer_checkpoints(
-    story: Story, monkeypatch: pytest.MonkeyPatch, is_in_background: bool, expected: int
-) -> None:
+@pytest.mark.parametrize(("is_resting", "expected"), [(False, 2 * BACKGROUND_FACTOR), (True, 2)])
+def test_a_resting_window_takes_fewer_checkpoints(story: Story, monkeypatch: pytest.MonkeyPatch, is_resting: bool, expected: int) -> None:
     monkeypatch.setattr("kafkalab.ui.model.rewind.history.thread_time", partial(next, count(step=1.01 * BURST_S)))
     monkeypatch.setattr("kafkalab.ui.model.rewind.history.CHECKPOINT_TIME_SHARE", float("inf"))
-    story.history.is_in_background, before = is_in_background, len(story.history.checkpoints)
+    story.history.is_resting, before = is_resting, len(story.history.checkpoints)
     story.run(2 * BACKGROUND_FACTOR * 50, step_ms=50)
     assert len(story.history.checkpoints) - before == expected
 
@@ -195,10 +193,10 @@ def samples_in(story: Story, span_ms: float) -> int:
 
 
 @pytest.mark.integration
-def test_a_minimized_window_skims_only_while_nothing_happens(story: Story) -> None:
+def test_a_resting_window_skims_only_while_nothing_happens(story: Story) -> None:
     story.run(2 * DETAIL_AFTER_MS)
     assert samples_in(story, 2_000) == 8
-    story.history.is_in_background = True
+    story.history.is_resting = True
     assert samples_in(story, 2_000) == 2
     story.cluster.kill(2)
     assert samples_in(story, 2 * DETAIL_AFTER_MS) == 2 * DETAIL_AFTER_MS / 250
