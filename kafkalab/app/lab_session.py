@@ -13,7 +13,6 @@ from kafkalab.app.session import Session
 from kafkalab.control.discovery import RunningLab
 from kafkalab.control.mirror import LabMirror
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
-from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
@@ -52,7 +51,6 @@ class LabSession(Session):
             return
         if result.failure is None:
             self.window.data_folder = self.host.data_dir
-            RecordReader.of(self.window.context).start()
         else:
             self._show_error(result.failure.answer)
 

@@ -32,7 +32,9 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.client_names import short_client_name
 from kafkalab.ui.model.state.clients import is_user_connection
+from kafkalab.ui.shell.context import TOPIC_KINDS
 from kafkalab.ui.shell.frame.leaving import ask_to_leave
+from kafkalab.ui.shell.parts.stage import TOPIC, TOPICS
 from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
@@ -67,6 +69,8 @@ class Session(QObject):
         install_switching(self.window.context, switcher)
         keep_programs(self.window.context, switcher.current.key)
         self.pump.changed.connect(self.window.apply)
+        self.window.stage.tab_changed.connect(self._prepare_for_records)
+        self.window.context.selection.changed.connect(self._prepare_for_records)
         self.window.programs_in_use = self.programs_in_use
         self.window.closing.connect(self._start_closing)
         self.window.quit_now.connect(self._quit_now)
@@ -123,8 +127,6 @@ class Session(QObject):
         """Remember the cluster's location and options, now that it has opened successfully."""
         if self._closing is not None:
             return
-        # Start the record reader process now, so that the first page of records loads without waiting for it.
-        RecordReader.of(self.window.context).start()
         library, entry = self.switcher.library, self.switcher.current
         self._has_opened = True
         note_last_cluster(self.window.settings, entry)
@@ -132,6 +134,13 @@ class Session(QObject):
             lambda _: library.note_opened(entry),
             on_error=lambda error: _log.warning("could not add the cluster to the saved clusters: %s", error),
         )
+
+    def _prepare_for_records(self) -> None:
+        """Start the record reader process once the user turns to topics, so that the first page of records need not wait for it."""
+        context = self.window.context
+        link = context.selection.link
+        if context.stage.current in (TOPICS, TOPIC) or (link is not None and link.kind in TOPIC_KINDS):
+            RecordReader.of(context).start()
 
     def _ask_to_switch(self, switch: Switch) -> None:
         ask_to_leave(self.window.context, partial(self._switch_to, switch), self.programs_in_use())

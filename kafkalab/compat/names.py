@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pkgutil
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 RETIRED: Final = "kafkalab.retired"
@@ -35,13 +35,17 @@ ALIASES: Final = {
 """Maps each old name to its current location. The module that defined the old name sets ``__getattr__ = deprecated_names(__name__)``."""
 
 
-def deprecated_names(module: str) -> Callable[[str], Any]:
+def deprecated_names(module: str, *, lazy: Mapping[str, str] | None = None) -> Callable[[str], Any]:
     """Return a module-level ``__getattr__`` that resolves the module's deprecated names.
 
     Assign the result inside an ``if not TYPE_CHECKING`` block. Otherwise, mypy accepts any attribute name on that module.
+
+    :param lazy: current names that are imported on first use, each with the module that defines it.
     """
 
     def find(name: str) -> Any:
+        if lazy is not None and name in lazy:
+            return pkgutil.resolve_name(f"{lazy[name]}:{name}")
         target = ALIASES.get(f"{module}:{name}")
         if target is None:
             raise AttributeError(f"module {module!r} has no attribute {name!r}")

@@ -16,7 +16,6 @@ from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.fault_undo import FaultUndo
 from kafkalab.ui.bridge.frame_meter import FrameMeter
-from kafkalab.ui.bridge.preloading import preload_next
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.installing import install_features
 from kafkalab.ui.itemmodels.sidebar import Place
@@ -147,7 +146,6 @@ class MainWindow(QMainWindow):
         self._tick = QTimer(self)
         self._tick.setInterval(TICK_MS)
         self._tick.timeout.connect(self._on_second_tick)
-        self._tick.timeout.connect(preload_next)
         self._tick.start()
 
         self._attention = context.attention

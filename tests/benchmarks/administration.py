@@ -1,7 +1,6 @@
 """Measures how long the Topics and Groups views take to open and refresh against a real cluster with 1,000 topics and 200 groups.
 
-Run ``python -m tests.benchmarks.administration``. The time to open a view for the first time includes importing any modules that the app
-does not preload.
+Run ``python -m tests.benchmarks.administration``. The time to open a view for the first time includes importing its modules.
 """
 
 from __future__ import annotations
@@ -19,7 +18,6 @@ from kafkalab import Lab
 from kafkalab.client.groups import Committed, set_offsets
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.ui.bridge.preloading import preload_next
 from kafkalab.ui.shell.parts.stage import CLIENTS, GROUP, TOPIC
 from kafkalab.ui.shell.parts.stage import TOPICS as TOPIC_LIST
 from kafkalab.ui.shell.parts.stage_view import StageView
@@ -49,8 +47,6 @@ def timed(*steps: Callable[[], object]) -> tuple[float, float]:
 def measure(live: LiveWindow) -> None:
     context = live.context
     live.wait(lambda: len(context.cluster.topics) > TOPICS and len(context.cluster.groups) == GROUP_COUNT)
-    for _ in range(10):
-        preload_next()
     for view, tab in (
         (TOPIC_LIST, "all"),
         (TOPIC, "settings"),

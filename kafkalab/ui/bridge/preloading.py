@@ -1,25 +1,26 @@
-"""Preloads modules that are slow to import, once the app has started. Otherwise, opening a view for the first time would take almost a
-second longer.
-
-Modules are imported one at a time in the Qt thread. An import in another thread could race with a view's import, and expose a partially
-initialized package.
-"""
+"""Imports a slow library in the background, so that the view that first needs it does not freeze the app."""
 
 from __future__ import annotations
 
 import importlib
-import sys
-from typing import Final
+import threading
+from collections.abc import Callable
 
-_SLOW_MODULES: Final = (
-    "numpy",
-    "kafkalab.ui.features.clients.curves_plot",
-    "kafkalab.client.client",
-    "kafkalab.engine.coordinator.group",
-)
+from PySide6.QtCore import QObject
+
+from kafkalab.ui.bridge.relay import application_relay
 
 
-def preload_next() -> None:
-    """Import the next module that has not been loaded yet, if any."""
-    if name := next((name for name in _SLOW_MODULES if name not in sys.modules), ""):
-        importlib.import_module(name)
+def preload(library: str, receiver: QObject, on_loaded: Callable[[], object]) -> None:
+    """Import a library, and then call ``on_loaded`` in the Qt thread, unless ``receiver`` has been destroyed.
+
+    Do not pass one of KafkaLab's modules. Its import could race with a view's import, and expose a partially initialized package.
+    """
+    relay = application_relay()
+
+    def load() -> None:
+        importlib.import_module(library)
+        relay.post_to(receiver, on_loaded)
+
+    # Not a daemon thread, because the interpreter must not shut down while an extension module is being initialized.
+    threading.Thread(target=load, name="kafkalab-preload").start()

@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING
 from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit, PartitionOffset
-from kafkalab.engine.coordinator.group.service import GroupCoordinator
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
+
+if TYPE_CHECKING:
+    from kafkalab.engine.coordinator.group.service import GroupCoordinator
 
 __all__ = [
     "VALID_PREVIOUS",
@@ -25,4 +27,5 @@ __all__ = [
 
 
 if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)
+    # The app needs only this package's tables and decoders. Importing the whole coordinator would freeze it for a moment.
+    __getattr__ = deprecated_names(__name__, lazy={"GroupCoordinator": f"{__name__}.service"})

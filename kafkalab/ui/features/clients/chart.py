@@ -9,6 +9,7 @@ from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QPainter, QPaintEvent, QPolygonF
 from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
+from kafkalab.ui.bridge.preloading import preload
 from kafkalab.ui.model.core.applications import HISTORY_SPAN_MS
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.listings.curves import Steps
@@ -87,13 +88,14 @@ class ChartCard(QFrame):
 class StepChart(QWidget):
     """Draws values that stay constant between changes.
 
-    Named curves are handed to pyqtgraph. A single curve is drawn here, so that opening an application's page does not wait for that import.
+    Named curves are handed to pyqtgraph, which is loaded when it is first needed. Until then they are drawn here, as a single curve is.
     """
 
     def __init__(self) -> None:
         super().__init__()
         self.plot = Plot()
         self.curves_plot: CurvesPlot | None = None
+        self._has_asked_for_library = False
         self._theme = DARK
         self._font = ui_font(FONT_SECONDARY_PX)
         self.setMinimumHeight(64)
@@ -114,11 +116,9 @@ class StepChart(QWidget):
 
     def _redraw(self) -> None:
         plot = self.plot
-        if plot.has_legend and self.curves_plot is None:
-            from kafkalab.ui.features.clients.curves_plot import CurvesPlot
-
-            self.curves_plot = CurvesPlot(self._theme)
-            vbox(self.curves_plot, on=self, margins=0)
+        if plot.has_legend and not self._has_asked_for_library:
+            self._has_asked_for_library = True
+            preload("pyqtgraph", self, self._add_curves_plot)
         if self.curves_plot is not None:
             self.curves_plot.setVisible(plot.has_legend)
             if plot.has_legend:
@@ -126,9 +126,16 @@ class StepChart(QWidget):
                 self.curves_plot.show_curves(curves, plot.end_ms - plot.span_ms, plot.end_ms, plot.maximum)
         self.update()
 
+    def _add_curves_plot(self) -> None:
+        from kafkalab.ui.features.clients.curves_plot import CurvesPlot
+
+        self.curves_plot = CurvesPlot(self._theme)
+        vbox(self.curves_plot, on=self, margins=0)
+        self._redraw()
+
     def paintEvent(self, event: QPaintEvent) -> None:
         plot, theme = self.plot, self._theme
-        if plot.has_legend:
+        if plot.has_legend and self.curves_plot is not None:
             return
         span_ms, maximum = plot.span_ms, plot.maximum
         label_width = text_width(format_count(maximum), self._font) + 1

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.features.clients.partitions import read_rows
 from kafkalab.ui.features.clients.summary import RECORDS_BY_PARTITION, SECONDS_BY_PARTITION, SummaryPage
@@ -35,7 +36,9 @@ def test_the_rows_of_offsets_add_up_to_the_lag_after_every_frame(window: MainWin
     assert len(lags) > 1
 
 
-def test_the_chart_of_a_group_ends_at_its_current_lag(window: MainWindow, cluster: SampleCluster, model: ClusterModel) -> None:
+def test_the_chart_of_a_group_ends_at_its_current_lag(
+    qtbot: QtBot, window: MainWindow, cluster: SampleCluster, model: ClusterModel
+) -> None:
     window.context.show_link(Link.group("billing"))
     page, group = window.stage.findChild(SummaryPage), model.groups["billing"]
     cluster.members = 0
@@ -48,6 +51,8 @@ def test_the_chart_of_a_group_ends_at_its_current_lag(window: MainWindow, cluste
     page.lag_view.setCurrentIndex(RECORDS_BY_PARTITION)
     assert {name: steps[-1][1] for steps, name in page.lag.chart.plot.curves} == {str(tp): at.lag for tp, at in group.partitions.items()}
     page.lag_view.setCurrentIndex(SECONDS_BY_PARTITION)
+    page.grab()
+    qtbot.waitUntil(lambda: page.lag.chart.curves_plot is not None, timeout=60_000)
     assert page.lag.chart.curves_plot.curves.keys() == set(map(str, group.partitions))
     assert max(steps[-1][1] for steps, _ in page.lag.chart.plot.curves) == pytest.approx(group.lag_ms / 1000)
     page.grab()
