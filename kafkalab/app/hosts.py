@@ -148,6 +148,11 @@ class RestartableHost(ClusterProxy):
         if (host := self._host) is not None:
             host.set_resting(is_resting)
 
+    def set_abandoned(self, is_abandoned: bool) -> None:
+        """See :meth:`RemoteClusterHost.set_abandoned`."""
+        if (host := self._host) is not None:
+            host.set_abandoned(is_abandoned)
+
     def forward(self, method: str, /, *args: Any, **named: Any) -> Any:
         """Run a command or query on the cluster that is currently open."""
         return self.running().forward(method, *args, **named)

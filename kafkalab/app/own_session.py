@@ -83,6 +83,7 @@ class DesktopApp(Session):
         self._cluster_ended.connect(self._report_exit, Qt.ConnectionType.QueuedConnection)
         gateway.finished.connect(self._command_finished)
         self.attention.resting_changed.connect(host.set_resting)
+        self.attention.abandoned_changed.connect(host.set_abandoned)
 
     async def run(self) -> Switch | None:
         switch = await super().run()

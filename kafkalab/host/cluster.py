@@ -174,6 +174,11 @@ class ClusterHost(LocalCluster):
         return self._closing.is_set()
 
     @property
+    def has_other_windows(self) -> bool:
+        """Whether a window follows the cluster through the control API."""
+        return self._control is not None and self._control.open_streams > 0
+
+    @property
     def reach(self) -> tuple[ListenerReach, ...]:
         """Describes each listener's advertised addresses and which machines can connect to it."""
         return self._reach()

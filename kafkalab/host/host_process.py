@@ -32,7 +32,7 @@ HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_all_gone
 CHANGES_NODES: Final = frozenset(
     {"start", "add_broker", "remove_broker", "add_controller", "remove_controller", "migrate_to_kraft", "roll_back_migration"}
 )
-IN_ORDER: Final = frozenset({"set_resting"})
+IN_ORDER: Final = frozenset({"set_resting", "set_abandoned"})
 """The calls that must take effect in the order in which they were sent. They do not block."""
 
 
@@ -76,6 +76,12 @@ class HostProcess:
     def set_resting(self, is_resting: bool) -> None:
         """Send the parent fewer gauges while its window rests."""
         self._link.set_resting(is_resting)
+
+    def set_abandoned(self, is_abandoned: bool) -> None:
+        """Let the app's demo pause, or resume it."""
+        if self._workload is not None:
+            self._workload.set_abandoned(is_abandoned)
+            self._link.send_status()
 
     def call_workload(self, address: str, method: str, *args: Any) -> Any:
         """Call a method on the demo traffic generator, which is created on first use.

@@ -126,6 +126,10 @@ class RemoteClusterHost(ClusterProxy):
         """Receive gauges only once a second, or at the full pace again. Events are never delayed. Does not wait for the child."""
         self._child.call("set_resting", is_resting)
 
+    def set_abandoned(self, is_abandoned: bool) -> None:
+        """Let the app's demo pause, or resume it. Does not wait for the child."""
+        self._child.call("set_abandoned", is_abandoned)
+
     @property
     def pid(self) -> int:
         """The child's process id."""

@@ -13,7 +13,7 @@ from kafkalab.client.built_in_names import DEMO_APPLICATIONS
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.telemetry.levels import SegmentsLevel
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ConnectionKey, ConnectionLevel, SegmentsLevel
 from kafkalab.lab.commands.logs import LogCommands
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.snapshot import TopicSnapshot, build_topic_snapshot
@@ -55,12 +55,24 @@ class AppDemo(Workload):
         self._cluster = cluster
         self._topic_name = ""
         self._earlier_ends: Mapping[int, int] = {}  # by partition, where the records from earlier runs of the cluster end
+        self._is_abandoned = False
+        self._is_paused = False
+        self._pausing = threading.Lock()
         self._closing = threading.Event()
         self._upkeep = threading.Thread(target=self._keep_up, name="kafkalab-demo-retention", daemon=True)
         self._upkeep.start()
 
     def status(self) -> WorkloadStatus:
-        return replace(super().status(), can_reset=True, has_earlier_records=bool(self._earlier_ends))
+        status = super().status()
+        return replace(status, can_reset=True, has_earlier_records=bool(self._earlier_ends), is_paused=self._is_paused and status.running)
+
+    def set_abandoned(self, is_abandoned: bool) -> None:
+        """Pause the producer while nobody has looked at the window for minutes, unless another window or client wants its records.
+
+        The consumers stay in their groups, so the demo resumes without a rebalance.
+        """
+        self._is_abandoned = is_abandoned
+        self._update_pause()
 
     def close(self, timeout: float = 10.0) -> bool:
         self._closing.set()
@@ -107,7 +119,20 @@ class AppDemo(Workload):
 
     def _keep_up(self) -> None:
         while not self._closing.wait(RETENTION_CHECK_S):
-            self.apply_retention()
+            self._update_pause()
+            if not self._is_paused:
+                self.apply_retention()
+
+    def _update_pause(self) -> None:
+        with self._pausing:
+            self._is_paused = self._is_abandoned and not self._has_audience()
+
+    def _has_audience(self) -> bool:
+        connections = self._cluster.hub.view().of(ConnectionKey).values()
+        return self._cluster.has_other_windows or any(_is_other_reader(level, self._topic_name) for level in connections)
+
+    def _current_rate_per_s(self) -> float:
+        return 0.0 if self._is_paused else super()._current_rate_per_s()
 
     def _abandon_clients(self) -> None:
         """End the clients without a last flush or commit, which a recovering cluster would reject and report."""
@@ -147,6 +172,13 @@ class AppDemo(Workload):
             self._earlier_ends = _still_stored(ends, topic)
         self._topic_name = name
         return name, topic_id
+
+
+def _is_other_reader(connection: ConnectionLevel, topic: str) -> bool:
+    """Whether a client other than the demo's own reads a topic."""
+    if connection.peer_node_id >= 0 or connection.client_id in CLIENT_IDS or connection.client_id.startswith(OWN_CLIENT_PREFIXES):
+        return False
+    return any(name == topic for name, _ in connection.reads)
 
 
 def _still_stored(ends: Mapping[int, int], topic: TopicSnapshot) -> dict[int, int]:

@@ -259,6 +259,9 @@ class Workload:
     def _billing_consumers(self) -> Sequence[ProgramSpec]:
         return SAMPLE_CONSUMERS
 
+    def _current_rate_per_s(self) -> float:
+        return self._rate_per_s
+
     def _topic_config(self) -> Mapping[str, str]:
         """Return additional configs for a demo topic that has to be created."""
         return {}
@@ -344,7 +347,7 @@ class Workload:
         acks = self._acks
         values = {**SAMPLE_PRODUCER.values, "acks": acks, "enable.idempotence": "true" if acks == "all" else "false"}
         spec = replace(SAMPLE_PRODUCER, topic=topic, values=values)
-        producer = OrderProducer(spec, self.bootstrap_servers, self.status().sent + 1, lambda: self._rate_per_s, may_write)
+        producer = OrderProducer(spec, self.bootstrap_servers, self.status().sent + 1, self._current_rate_per_s, may_write)
         self._start_program(run, producer)
 
     def _start_program(self, run: _Run, program: RunningProgram) -> None:

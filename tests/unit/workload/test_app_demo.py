@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
+import confluent_kafka
 import pytest
 
 from kafkalab.client.client import KafkaClient
@@ -18,8 +19,10 @@ from kafkalab.lab.options import ClusterOptions
 from kafkalab.workload import app_demo
 from kafkalab.workload.app_demo import AppDemo
 from kafkalab.workload.orders import ClientCommands
+from kafkalab.workload.pacing import Pace
 from kafkalab.workload.programs.order_records import BUILT_IN_CUSTOMERS, CUSTOMER_NAMES
 from kafkalab.workload.programs.roster import ProgramRoster
+from kafkalab.workload.remote import READABLE_RATE_PER_S
 from kafkalab.workload.traffic import TOPIC, Workload
 from tests.support.waiting import wait_for
 
@@ -152,3 +155,41 @@ def test_a_reset_restores_the_demo_and_leaves_the_rest(lab: ClusterHost) -> None
         assert {node.node_id: node.state for node in cluster.nodes if "broker" in node.roles} == {1: "running", used_broker: "running"}
         assert cluster.groups.keys() == {"demo-billing", "demo-analytics", "borrowed", "theirs"}
         assert "mine" in committed_topics(lab, "theirs")
+
+
+@pytest.mark.integration
+def test_an_abandoned_demo_pauses_unless_another_client_reads_its_topic(lab: ClusterHost) -> None:
+    with closing(AppDemo(lab)) as demo:
+        run(lab, demo)
+        demo.set_abandoned(True)
+        assert demo.status().is_paused
+        assert demo.status().rate_per_s == READABLE_RATE_PER_S
+        sent = demo.status().sent
+        consumer = confluent_kafka.Consumer({"bootstrap.servers": lab.bootstrap_servers, "group.id": "mine"})
+        with closing(consumer):
+            consumer.assign([confluent_kafka.TopicPartition(TOPIC, 0)])
+            wait_for(lambda: not demo.status().is_paused, "the end of the pause")
+            wait_for(lambda: demo.status().sent > sent + 1, "new records")
+
+
+@pytest.mark.integration
+def test_an_abandoned_demo_sends_nothing_until_somebody_returns(lab: ClusterHost, monkeypatch: pytest.MonkeyPatch) -> None:
+    rates: list[float] = []
+    set_rate = Pace.set_rate
+    monkeypatch.setattr(Pace, "set_rate", lambda pace, rate, now_s: (rates.append(rate), set_rate(pace, rate, now_s)))
+    with closing(AppDemo(lab)) as demo:
+        demo.set_abandoned(True)
+        demo.start()
+        wait_for(lambda: len(rates) > 4, "a second of the producer's rounds")
+        assert demo.status().sent == 0
+        demo.set_abandoned(False)
+        wait_for(lambda: demo.status().acknowledged > 0, "a record")
+
+
+@pytest.mark.integration
+def test_an_abandoned_demo_keeps_running_for_another_window(lab: ClusterHost, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(ClusterHost, "has_other_windows", True)
+    with closing(AppDemo(lab)) as demo:
+        demo.start()
+        demo.set_abandoned(True)
+        assert not demo.status().is_paused
