@@ -110,8 +110,9 @@ class ProgramCards:
         settings += self._buttons.setting(Press("demo-acks", name, "acks"), status.acks, name)
         state = ProgramState[client.state.upper()]
         controls = _with_state(self._buttons.for_producer(name, state, settings, is_demo=True), *plain_state_words(state))
+        delivered = _delivery_words(status.acknowledged, status.failed, status.acks)
         return controls._replace(
-            activity=_delivery_words(status.acknowledged, status.failed, status.acks),
+            activity=tr("paused until you return") if status.is_paused else delivered,
             waiting=demo.waiting,
             note=unused_partitions_note(partition_count) if self._explains else "",
         )

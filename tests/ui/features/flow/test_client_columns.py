@@ -205,6 +205,13 @@ def test_a_replaced_member_is_drawn_once_but_strangers_may_share_an_id() -> None
     assert len(other.members) == 2
 
 
+def test_the_demo_producer_says_that_it_is_paused() -> None:
+    world = World()
+    running = world.texts().keys()
+    world.demo = Demo(replace(WORKLOAD, is_paused=True), 0)
+    assert world.texts().keys() - running == {"paused until you return"}
+
+
 def test_a_producer_shows_its_acknowledged_or_waiting_records() -> None:
     world = World()
     assert "9 acknowledged" in world.texts()
