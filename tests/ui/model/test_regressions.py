@@ -81,7 +81,8 @@ def test_without_a_quorum_no_isr_shrinks_and_writes_keep_waiting() -> None:
     assert "acks=all writes are blocked on 2 partitions" in notice_of(model) and "continue" not in notice_of(model)
 
 
-def test_writes_wait_for_followers_that_stall_for_no_known_reason() -> None:
+@pytest.mark.parametrize("report_ms", [500, 1_010], ids=["watched", "resting"])
+def test_writes_wait_for_followers_that_stall_for_no_known_reason(report_ms: int) -> None:
     model = ClusterModel()
     cluster = follower_only(model)
     partition = model.topics["orders"].partitions[0]
@@ -98,7 +99,7 @@ def test_writes_wait_for_followers_that_stall_for_no_known_reason() -> None:
     model.apply([], {}, 0, cluster.now_ms + 2_300)
     assert model.health.level is HealthLevel.HEALTHY, "its leader was not heard of since: it may have moved"
     counters = lv.NodeLevel(**cluster.brokers[leader.node_id].counters, connections=6, bad_input=())
-    for span_ms in range(2_500, 5_000, 500):
+    for span_ms in range(2_500, 5_000, report_ms):
         model.apply([], {lv.NodeKey(leader.node_id): counters}, 0, cluster.now_ms + span_ms)
     assert model.health.text == "Degraded · acks=all blocked"
     answer = write_outlook(partition, 2).answers[2]

@@ -119,6 +119,9 @@ def test_a_lesson_runs_beside_the_users_cluster_and_leaves_nothing(qtbot: object
         lesson = learner.lesson
         folders.append(lesson.host.data_dir)
         assert own.isHidden() and lesson.window.isVisible() and lesson.window.size() == own.size()
+        lesson.window.showMinimized()
+        assert not lesson.window.context.attention.is_resting
+        lesson.window.showNormal()
 
         # Bypass the panel to check that a change in cluster state is enough to complete the step.
         lesson.gateway.do(call("create_topic", "notes", 1, 1))

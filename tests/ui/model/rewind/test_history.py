@@ -231,3 +231,15 @@ def test_expensive_checkpoints_are_taken_less_often(story: Story, monkeypatch: p
     before = len(story.history.checkpoints)
     story.run(span_s * 1000)
     assert 1 < len(story.history.checkpoints) - before <= 1 + span_s * CHECKPOINT_TIME_SHARE / cost_s
+
+
+@pytest.mark.integration
+def test_a_rested_period_can_be_rewound_and_its_charts_keep_their_spacing(story: Story) -> None:
+    story.run(2 * DETAIL_AFTER_MS)
+    story.history.is_resting = True
+    at_ms = story.run(4_000, step_ms=1_000)
+    seen = facts(story.history.live)
+    story.run(4_000, step_ms=1_000)
+    model = Replay(story.history, at_ms).model
+    assert facts(model) == seen
+    assert list(model.produce_history.times_ms[-16:]) == [at_ms - 250 * age for age in reversed(range(16))]

@@ -76,3 +76,26 @@ def test_an_unchanged_gauge_is_sent_again_only_after_an_event() -> None:
     assert [is_sent(8), is_sent(8)] == [True, False]
     hub.take_in([event], {}, 0)
     assert [is_sent(8), is_sent(8)] == [True, False]
+
+
+def test_only_events_are_news_to_a_resting_reader() -> None:
+    hub = TelemetryHub()
+    resting = hub.open_reader()
+    watching = hub.open_reader()
+    resting.set_resting(True)
+    hub.level(OFFSET, offset(1, 1))
+    assert watching.wait_changed(0)
+    assert not resting.wait_changed(0)
+    stopped = NodeStopped(at_ms=1.0, node_id=1, cause="you")
+    hub.emit(stopped)
+    assert resting.wait_changed(0)
+    assert resting.drain() == ([stopped], {OFFSET: offset(1, 1)}, 0)
+
+
+def test_a_reader_that_wakes_gets_the_gauges_that_changed_during_its_rest() -> None:
+    hub = TelemetryHub()
+    reader = hub.open_reader()
+    reader.set_resting(True)
+    hub.take_in([], {OFFSET: offset(1, 1)}, 0)
+    reader.set_resting(False)
+    assert reader.wait_changed(0)
