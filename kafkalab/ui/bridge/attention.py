@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Final
 
 from PySide6.QtCore import QEvent, QObject, QTimer, Signal
-from PySide6.QtGui import QCursor
+from PySide6.QtGui import QCursor, QWindow
 from PySide6.QtWidgets import QApplication, QWidget
-
-from kafkalab.ui.widgets.windows import visible_windows
 
 UNATTENDED_AFTER_S: Final = 60.0
 ABANDONED_AFTER_S: Final = 180.0
@@ -34,6 +32,8 @@ class Attention(QObject):
     - A window is *unattended* while it is out of sight, or once it has had neither the focus nor a moving pointer for a while.
     - An unattended window *rests*, unless something keeps it awake. It then updates once a second, and does not animate.
     - A window is *abandoned* once it has rested for :data:`ABANDONED_AFTER_S`.
+
+    :param visible_windows: lists the app's visible top-level widgets.
     """
 
     changed = Signal(bool)
@@ -41,13 +41,16 @@ class Attention(QObject):
     resting_changed = Signal(bool)
     abandoned_changed = Signal(bool)
 
-    def __init__(self, window: QWidget, now_s: Callable[[], float] = time.monotonic) -> None:
+    def __init__(
+        self, window: QWidget, now_s: Callable[[], float] = time.monotonic, *, visible_windows: Callable[[], Iterable[QWidget]] = tuple
+    ) -> None:
         super().__init__(window)
         self.is_attended = True
         self.is_resting = False
         self.is_abandoned = False
         self._window = window
         self._now_s = now_s
+        self._visible_windows = visible_windows
         self._used_s = now_s()
         self._is_unused = False
         self._resting_since_s = 0.0
@@ -60,7 +63,7 @@ class Attention(QObject):
     @property
     def is_in_sight(self) -> bool:
         """False while the window is minimized and none of its dialogs or floating docks are visible."""
-        return not self._window.isMinimized() or any(map(self._owns, visible_windows()))
+        return not self._window.isMinimized() or any(map(self._owns, self._visible_windows()))
 
     @property
     def is_on_screen(self) -> bool:
@@ -112,7 +115,8 @@ class Attention(QObject):
 
     def _follow_pointer(self) -> None:
         """Only the native window sees every mouse move. Filtering all its events is worthwhile only while the window is unattended."""
-        if (handle := self._window.windowHandle()) is None:
+        handle: QWindow | None = self._window.windowHandle()
+        if handle is None:
             return
         if self.is_attended:
             handle.removeEventFilter(self)

@@ -44,6 +44,7 @@ from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.painted_view import PaintedView
 from kafkalab.ui.widgets.row_table import RowTable
+from kafkalab.ui.widgets.windows import visible_windows
 
 TOPIC_KINDS: Final = (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA)
 
@@ -84,7 +85,7 @@ class WindowContext(QObject):
     ) -> None:
         super().__init__(window)
         self.window = window
-        self.attention = Attention(window)
+        self.attention = Attention(window, visible_windows=visible_windows)
         self.player = Player(live, self, has_cluster=has_cluster)
         cluster = self.cluster = self.player.shown
         """The cluster model at the point in time being viewed. Seeking replaces the model's components, so views must not keep references
