@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from kafkalab.compat.names import deprecated_names
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.language import tr, tr_message
@@ -107,6 +108,10 @@ class Programs(QObject):
         """Start or restart a client with a new config."""
         self._create_missing_topics(spec)
         self.roster.change(program, spec)
+
+    def set_resting(self, is_resting: bool) -> None:
+        """Report the running clients only once a second while nobody is watching."""
+        self._timer.setInterval(int(RESTING_INTERVAL_MS) if is_resting else REPORT_INTERVAL_MS)
 
     def close(self) -> None:
         """Terminate all client processes."""

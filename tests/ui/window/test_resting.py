@@ -85,6 +85,7 @@ def test_a_resting_window_refreshes_once_per_batch_and_does_not_animate(window: 
     assert view.source.scene != scene
     assert not view.timer.isActive()
     assert not view.moving
+    assert window.context.services.programs._timer.interval() == 1_000
     window.context.attention.check()
     assert view.timer.isActive()
 

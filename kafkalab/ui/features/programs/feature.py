@@ -21,6 +21,7 @@ _ACTIVE: Final = (ProgramState.STARTING, ProgramState.RUNNING)
 def install(context: WindowContext) -> None:
     """Add the view and the actions."""
     programs = Programs(context.cluster, context.gateway, context)
+    context.attention.resting_changed.connect(programs.set_resting)
     programs.topic_refused.connect(context.tell_failure)
     programs.command_sent.connect(lambda: context.undo.push_irreversible(tr("Operate a built-in client")))
     context.closing.connect(programs.close)
