@@ -81,7 +81,8 @@ def test_without_a_quorum_no_isr_shrinks_and_writes_keep_waiting() -> None:
     assert "acks=all writes are blocked on 2 partitions" in notice_of(model) and "continue" not in notice_of(model)
 
 
-def test_writes_wait_for_followers_that_stall_for_no_known_reason() -> None:
+@pytest.mark.parametrize("report_ms", [500, 1_010], ids=["watched", "resting"])
+def test_writes_wait_for_followers_that_stall_for_no_known_reason(report_ms: int) -> None:
     model = ClusterModel()
     cluster = follower_only(model)
     partition = model.topics["orders"].partitions[0]
@@ -98,7 +99,7 @@ def test_writes_wait_for_followers_that_stall_for_no_known_reason() -> None:
     model.apply([], {}, 0, cluster.now_ms + 2_300)
     assert model.health.level is HealthLevel.HEALTHY, "its leader was not heard of since: it may have moved"
     counters = lv.NodeLevel(**cluster.brokers[leader.node_id].counters, connections=6, bad_input=())
-    for span_ms in range(2_500, 5_000, 500):
+    for span_ms in range(2_500, 5_000, report_ms):
         model.apply([], {lv.NodeKey(leader.node_id): counters}, 0, cluster.now_ms + span_ms)
     assert model.health.text == "Degraded · acks=all blocked"
     answer = write_outlook(partition, 2).answers[2]
@@ -129,9 +130,12 @@ def test_slow_writes_are_shown_as_slow() -> None:
     assert tell(1_810, end + 12, end + 5) == "yes, after 1.80 s"
     assert tell(1_860, end + 12, end + 12) == "yes: 3 in sync ≥ 2"
     tell(1_900, end + 13, end + 12)
+    tell(2_300, end + 13, end + 12)
     assert tell(2_700, end + 13, end + 13) == "yes, after 0.80 s"
     model.apply([], {}, 0, cluster.now_ms + 9_000)
     assert write_outlook(partition, 2).answers[2].text == "yes: 3 in sync ≥ 2", "that was long ago"
+    tell(10_000, end + 14, end + 13)
+    assert tell(11_000, end + 14, end + 14) == "yes: 3 in sync ≥ 2", "a resting window cannot tell when in that second it was committed"
 
 
 # --- the ISR within the session time after a kill -----------------------------------------------------------
