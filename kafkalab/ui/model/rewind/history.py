@@ -27,7 +27,8 @@ if TYPE_CHECKING:
     from kafkalab.analysis.recording.recording import Recording
     from kafkalab.ui.model.rewind.checkpoints import Checkpoint
 
-MINUTES: Final = 30
+MINUTES: Final = 90
+"""Long enough to return after an hour and still find its beginning."""
 SIZE_MB: Final = 200
 CHECKPOINTS_SHARE: Final = 0.25
 """The fraction of the history size limit that checkpoints may use. Beyond that, older checkpoints are thinned out, which makes seeking to
