@@ -939,6 +939,10 @@
       <translation>그룹 추가</translation>
     </message>
     <message>
+      <source>paused until you return</source>
+      <translation>돌아올 때까지 일시 정지</translation>
+    </message>
+    <message>
       <source>{count} in the buffer</source>
       <translation>버퍼에 {count}개</translation>
     </message>
