@@ -27,6 +27,7 @@ from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.rewind.history import ModelHistory
 from tests.support.window import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost
 
