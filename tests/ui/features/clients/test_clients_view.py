@@ -106,7 +106,7 @@ def test_errors_of_a_disconnected_client_are_explained_in_two_clicks(live: LiveW
     # The page first shows the error itself, and later replaces it with the corresponding finding.
     assert all(part in stage.diagnosis.shown.headline for part in ("NOT_ENOUGH_REPLICAS", "1 in sync, min.insync.replicas is 2"))
     tab(live, "all", CLIENTS)
-    live.wait(lambda: cells(table, 1)[cells(table, 0).index("checkout")].startswith("○ exited"))
+    live.wait(lambda: cells(table, 1)[cells(table, 0).index("checkout")].startswith("▲"))
     page = errors_panel(live)
     (row,) = [row for row in page.panel.model.rows if (row.name, row.application) == ("NOT_ENOUGH_REPLICAS", "checkout")]
     page.panel.select_key(row.key)
