@@ -64,7 +64,9 @@ class PolledRates:
 
     def catch_up(self, names: Iterable[str]) -> None:
         """Take the samples that are due for these topics. Call this before their counters change."""
-        for name in self._due.keys() & names if self._due else ():
+        if not self._due:
+            return
+        for name in self._due.keys() & names:
             self._sample_topic(name)
 
     def sample(self) -> None:

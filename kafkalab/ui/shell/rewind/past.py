@@ -116,7 +116,8 @@ class PastBar(QWidget):
         self._context = context
         set_background(self, "past")
         self.setFixedHeight(BAR_HEIGHT)
-        self.clock, self.sentence = label("", "mono"), ElidedLabel(fit=fit_sentences)
+        self.clock = label("", "mono")
+        self.sentence = ElidedLabel(fit=fit_sentences)
         title = label(tr("Replay") if context.has_cluster else tr("Recording"), "strong")
         self._compare, live = ActionButton(context.registry["recordings.compare"]), ActionButton(context.registry["time.live"])
         live.setProperty("role", "primary")
