@@ -1,4 +1,4 @@
-"""Adds the public modules, names, telemetry classes and documented commands to the data of the compatibility tests.
+"""Adds the public modules, names, telemetry classes, kinds of finding and documented commands to the compatibility tests' data.
 
 Run ``python -m tests.support.record_release`` once for each release. Existing entries are never removed. To record only the commands of
 another source tree, such as an earlier release unpacked with ``git archive``, add ``--commands-of RELEASE DIRECTORY``.
@@ -10,11 +10,12 @@ import pkgutil
 import re
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import kafkalab
+from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.recording.file import save_recording
 from tests.support.released_commands.documented import RELEASED, ReleasedCommand, documented_commands, released_commands
 from tests.support.released_commands.running import ROOT, run_command
@@ -24,6 +25,7 @@ from tests.unit.analysis.recording.samples import frame_of_everything, recording
 UNIT_TESTS = Path(__file__).parents[1] / "unit"
 MODULES = UNIT_TESTS / "compat" / "released-modules.txt"
 NAMES = UNIT_TESTS / "compat" / "released-names.txt"
+FINDING_KINDS = UNIT_TESTS / "compat" / "released-finding-kinds.txt"
 RECORDING = UNIT_TESTS / "analysis" / "recording" / f"all-classes-{kafkalab.__version__}.kafkalab"
 COMMANDS_AT_ONCE = 4
 
@@ -88,6 +90,10 @@ def add_commands(release: str, source: Path) -> None:
     write_lines(RELEASED, [*RELEASED.read_text(encoding="utf-8").splitlines(), *map(str, added)])
 
 
+def add_words(path: Path, words: Iterable[str]) -> None:
+    write_lines(path, sorted({*path.read_text(encoding="utf-8").split(), *words}))
+
+
 def write_lines(path: Path, lines: list[str]) -> None:
     path.write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")
 
@@ -101,7 +107,8 @@ def main() -> None:
     if RECORDING.exists():
         raise SystemExit(f"Version {kafkalab.__version__} is already recorded. Update kafkalab/version.py first.")
     modules = current_modules()
-    write_lines(MODULES, sorted({*MODULES.read_text(encoding="utf-8").split(), *public_modules(modules)}))
+    add_words(MODULES, public_modules(modules))
+    add_words(FINDING_KINDS, [diagnosis.kind for diagnosis in DIAGNOSES])
     add_names(modules)
     add_commands(kafkalab.__version__, ROOT)
     save_recording(RECORDING, recording_of(frame_of_everything()))
