@@ -60,13 +60,23 @@ def _session_setting(protocol: str) -> str | None:
 class _Removal(ClientDiagnosis):
     """Base class for diagnoses that explain why a member was removed from its group.
 
-    The finding stays active while the client is connected and has not rejoined.
+    The finding stays active while the client has not rejoined, and is connected or leaves records waiting.
     """
 
     def still_holds(self, finding: Finding) -> bool:
         own = [member for member in self.cluster.members.values() if (member.client, member.group) == (Client.of(finding), finding.group)]
         joined_ms = max((member.joined_ms for member in own), default=math.inf)
-        return any(joined_ms < member.gone_ms < math.inf and member.connection in self.cluster.connections for member in own)
+        removed = [member for member in own if joined_ms < member.gone_ms < math.inf]
+        if any(member.connection in self.cluster.connections for member in removed):
+            return True
+        # A broker closes the connections of a hung consumer after connections.max.idle.ms.
+        return bool(removed) and self._leaves_records_waiting(finding)
+
+    def _leaves_records_waiting(self, finding: Finding) -> bool:
+        application = self.cluster.applications.by_name.get(finding.application)
+        consumers = () if application is None else application.consumers.values()
+        own = (consumer for consumer in consumers if (consumer.client.id, consumer.group) == (finding.client_id, finding.group))
+        return any(stoppage.status == "stopped" for consumer in own for stoppage in consumer.stoppages)
 
 
 class _Leave(NamedTuple):

@@ -2,11 +2,15 @@
 
 import pytest
 
+from kafkalab.analysis.findings.diagnoses.membership import MaxPollInterval
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
+from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.levels import GroupOffsetKey, GroupOffsetLevel
+from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.starvation import StarvationBegan
 from tests.unit.analysis.applications.world import BAD, GOOD, WHO, Log
+from tests.unit.analysis.requests.rows import row_of
 
 
 @pytest.fixture
@@ -300,3 +304,20 @@ def test_a_record_that_was_skipped_on_purpose_is_not_blamed_on_the_crashed_proce
     working.join()
     working.run(1)
     assert "crash-skips-record" not in working.findings
+
+
+@pytest.mark.parametrize("do_records_wait", [True, False])
+def test_an_exceeded_poll_interval_outlasts_the_idle_connections_while_records_wait(working, do_records_wait):
+    diagnosis = MaxPollInterval(working.cluster)
+    working.diagnoses.append(diagnosis)
+    leaving = {"group_id": "billing", "members": [{"member_id": "a", "reason": "consumer poll timeout has expired."}]}
+    working.send(row_of((ApiKey.LEAVE_GROUP, 5, leaving), {}))
+    working.group("Empty")
+    working.event(RebalanceStepped, node_id=2, group_id="billing", coordinator_epoch=0, generation=2, members=(MemberStep("a", "gone"),))
+    if do_records_wait:
+        working.arrive()
+    working.run(70)
+    working.cluster.connections.clear()
+    working.run(10)
+    (finding,) = diagnosis.findings.values()
+    assert finding.is_over != do_records_wait
