@@ -19,6 +19,8 @@ WATCHED_MS: Final = PATIENCE_FACTOR_MIN * CONNECT_COMMIT_MS
 OLD_RECORD_MS: Final = 60_000
 """A record that is this old at the first look gives a first answer."""
 ABANDONED_MS: Final = 24 * 3_600_000
+RESTART_DELAY_MS_MAX: Final = 300_000
+"""The longest delay between the restarts of a crashing consumer. It is the limit of Kubernetes' CrashLoopBackOff."""
 UNREST_MS_MIN: Final = 60_000
 """How long a group may keep rebalancing. It is longer than the default session timeout, for which a rebalance can wait."""
 REBALANCES_SEEN_MIN: Final = 3
@@ -29,6 +31,7 @@ _OK: Final = GroupStatus()
 _NOT_WATCHED: Final = translatable("KafkaLab has not watched it long enough to be sure.")
 _UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these offsets may hold only transaction markers or aborted records.")
 _MAY_BE_DEPLOYING: Final = translatable("Its members may be restarting one after another.")
+_MAY_BE_MISSED: Final = translatable("KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.")
 
 
 def judge_group(group: PolledGroup) -> GroupStatus:
@@ -99,7 +102,10 @@ class _TopicJudge:
         if attendance.away_ms < patience_ms:
             is_suspect = attendance.was_steady or self._topic.has_leftovers
             return self._at(self._waiting, "stopped", MAY_COME_BACK) if is_suspect and not is_regular else None
-        return self._at(self._waiting, "stopped", "" if attendance.was_steady or is_regular else MAY_COME_BACK)
+        status = self._at(self._waiting, "stopped", "" if attendance.was_steady or is_regular else MAY_COME_BACK)
+        if status.is_restarting and attendance.away_ms < PATIENCE_FACTOR_MIN * RESTART_DELAY_MS_MAX:
+            return replace(status, doubt=_MAY_BE_MISSED)
+        return status
 
     def _never_active(self) -> GroupStatus:
         if self._group.member_ids:

@@ -285,6 +285,19 @@ def test_a_crash_loop_is_told_from_a_hang(restarts_s: Sequence[int], is_restarti
     assert Group().run(restarting, intervals_s, until_s=BREAKS_S + 200).last.is_restarting == is_restarting
 
 
+def test_a_crash_loop_whose_members_are_missed_is_not_called_stopped_for_certain() -> None:
+    def crashing(group: Group) -> None:
+        hung(group)
+        if group.second >= BREAKS_S:
+            is_seen = group.second % 20 < 10 and group.second < BREAKS_S + 120
+            group.member = f"a{group.second // 20}" if is_seen else ""
+
+    group = Group().run(crashing, (4,), until_s=BREAKS_S + 600)
+    assert verdict_of(group.last) == "stopped?"
+    assert "stopped" not in group.verdicts
+    assert verdict_of(group.run(crashing, (4,), until_s=BREAKS_S + 1_000).last) == "stopped"
+
+
 @every_interval
 def test_offsets_that_move_backward_are_reported_for_a_while(intervals_s: Sequence[int]) -> None:
     group = Group().run(rewound, intervals_s, until_s=BREAKS_S + 100)
