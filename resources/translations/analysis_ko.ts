@@ -122,6 +122,10 @@
       <source>Its members may be restarting one after another.</source>
       <translation>멤버가 차례로 재시작하는 중일 수 있습니다.</translation>
     </message>
+    <message>
+      <source>KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.</source>
+      <translation>KafkaLab은 멤버를 가끔만 조회하므로, 참여 직후 비정상 종료하는 멤버는 놓칠 수 있습니다.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/analysis/applications/polled/watch.py</name>
@@ -585,8 +589,8 @@
       <translation>연결했으나 전송하거나 페치한 레코드 없음</translation>
     </message>
     <message>
-      <source>exited after {span}</source>
-      <translation>{span} 후 종료</translation>
+      <source>exited {span} after connecting</source>
+      <translation>연결 {span} 후 종료</translation>
     </message>
     <message>
       <source>disconnected after {span}</source>
@@ -2347,8 +2351,8 @@
       <translation>{client}에서 {group} 그룹의 파티션을 할당받았으나 {span} 동안 페치하지 않았습니다.</translation>
     </message>
     <message>
-      <source>{client} exited after {span}, before it had finished joining group {group}.</source>
-      <translation>{client}에서 {group} 그룹 참여를 완료하기 전에 {span} 만에 종료했습니다.</translation>
+      <source>{client} exited {span} after connecting, before it had finished joining group {group}.</source>
+      <translation>{client}에서 {group} 그룹 참여를 완료하기 전에, 연결한 지 {span} 만에 종료했습니다.</translation>
     </message>
     <message>
       <source>{client} looked up the coordinator for group {group}, but did not join the group within {span}.</source>

@@ -1114,6 +1114,10 @@
       </translation>
     </message>
     <message>
+      <source>paused until you return</source>
+      <translation>돌아올 때까지 일시 정지</translation>
+    </message>
+    <message>
       <source>{count} without a leader</source>
       <translation>{count}개 리더 없음</translation>
     </message>

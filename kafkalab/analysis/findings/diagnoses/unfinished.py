@@ -163,7 +163,7 @@ class NeverFetched(_RunDiagnosis):
         if "assigned" in instance.milestones:
             text = translatable("{client} was assigned partitions in group {group}, but did not fetch from them within {span}.")
         elif session is not None and instance.has_exited and self._quit_while_joining(instance, session):
-            text = translatable("{client} exited after {span}, before it had finished joining group {group}.")
+            text = translatable("{client} exited {span} after connecting, before it had finished joining group {group}.")
         elif instance.apis <= SETUP_APIS and not instance.has_exited and group not in instance.application.assignments:
             # Report only consumers that are still running, because tools create short-lived consumers just to list topics.
             text = translatable("{client} looked up the coordinator for group {group}, but did not join the group within {span}.")
