@@ -33,7 +33,8 @@ def full_client_name(application: str, client_id: str, label: str = "") -> str:
 
     :param label: the application's label, which is displayed instead of its name.
     """
-    if is_named_by_client_id(application, client_id):
+    is_demo = application == DEMO_APPLICATIONS.get(client_id)
+    if is_named_by_client_id(application, client_id) and not is_demo:
         return client_id or tr("unnamed client")
     return label or application if is_default_id(client_id) or client_id == label else f"{label or application} · {client_id}"
 

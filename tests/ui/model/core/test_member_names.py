@@ -39,6 +39,10 @@ def test_events_and_requests_show_the_label() -> None:
     assert full_client_name(name, "notifier", "notifier") == "notifier"
 
 
+def test_a_demo_client_is_listed_under_the_application_that_the_sidebar_shows() -> None:
+    assert full_client_name("demo-shop", "demo-producer") == "demo-shop · demo-producer"
+
+
 def test_a_group_event_shows_the_label_before_the_first_summary() -> None:
     model, joined = ClusterModel(), replace(member("node notifier/index.js", "70"), member_id="kafkajs-1f")
     model.apply([], {lv.GroupKey("g"): group(joined)}, 0, 0)
