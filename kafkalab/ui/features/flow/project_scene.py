@@ -7,11 +7,12 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import Final, Literal, NamedTuple
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple
 
 from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.dead_letters import is_dead_letter_name
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
+from kafkalab.client.built_in_names import DEMO_APPLICATIONS
 from kafkalab.engine.telemetry.frameworks import SINK_PREFIX, connector_of, is_connect_store_name, is_streams_topic, sink_group
 from kafkalab.ui.features.flow.topic_clients import USER
 from kafkalab.ui.features.flow.topic_scene import record_rate
@@ -29,6 +30,9 @@ from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.model.state.connect import ConnectorSign, is_worker_group
 from kafkalab.ui.theme.formats import format_rate
+
+if TYPE_CHECKING:
+    from kafkalab.workload.status import WorkloadStatus
 
 FACT_SEPARATOR: Final = " · "
 GRAPH_PARTS: Final = (Part.APPLICATIONS, Part.TOPICS, Part.PARTITIONS, Part.FINDINGS, Part.GROUPS, Part.STATUSES, Part.HEALTH)
@@ -230,6 +234,13 @@ def _application_readings(application: Application) -> Sequence[object]:
         [traffic.rate for traffic in (*application.writes.values(), *application.reads.values())],
         [] if application.summary is None else [reads.lag for reads in application.summary.reads],
     )
+
+
+def mark_paused_demo(graph: ProjectGraph, demo: WorkloadStatus) -> None:
+    """Say on the demo producer's node why nothing moves."""
+    producers = {NodeId("application", DEMO_APPLICATIONS[client.client_id]) for client in demo.clients if not client.group_id}
+    for key in producers & graph.nodes.keys():
+        graph.nodes[key] = graph.nodes[key]._replace(detail=tr("paused until you return"))
 
 
 def _mark_groups(graph: ProjectGraph, marks: Mapping[Link, Entry]) -> None:

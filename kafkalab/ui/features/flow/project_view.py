@@ -16,7 +16,7 @@ from kafkalab.ui.features.flow.project_drawing import LINE_HEIGHT, OPEN, Project
 from kafkalab.ui.features.flow.project_layout import Placement, ProjectLayout, Size
 from kafkalab.ui.features.flow.project_markers import Markers
 from kafkalab.ui.features.flow.project_order import extended
-from kafkalab.ui.features.flow.project_scene import GRAPH_PARTS, NodeId, ProjectGraph, graph_readings, project_graph
+from kafkalab.ui.features.flow.project_scene import GRAPH_PARTS, NodeId, ProjectGraph, graph_readings, mark_paused_demo, project_graph
 from kafkalab.ui.features.flow.summary_drawing import SummaryDrawing
 from kafkalab.ui.features.flow.summary_scene import SEPARATE_MAX, TOPICS_MAX, Summary, is_too_large, summary_of
 from kafkalab.ui.language import tr
@@ -156,6 +156,9 @@ class ProjectView(Canvas):
 
     def _filtered(self) -> ProjectGraph:
         graph = project_graph(self.model, self._context.findings, self._context.services.connectors)
+        workload = None if self._context.is_past else self._context.gateway.workload_status()
+        if workload is not None and workload.is_paused:
+            mark_paused_demo(graph, workload)
         if len(graph.nodes) > SEPARATE_MAX and (path := self.on_path(graph)) is not None:
             # In a large project, the path would disappear in the summary.
             graph = path

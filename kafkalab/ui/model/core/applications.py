@@ -24,6 +24,8 @@ SPARSE_RATE_MAX: Final = 1.5
 """Rates below this many records per second are averaged over a longer period, so that the digit after the decimal point does not keep
 changing.
 """
+RESUMED_CHANGES_MIN: Final = 3
+"""After this many changes of the record count since a pause, the pause is no longer part of the average."""
 HISTORY_SPAN_MS: Final = 300_000.0
 NOT_RUNNING: Final = Sign("○", translatable("not running"), Tone.MUTED)
 """The status of an application that is only remembered."""
@@ -37,6 +39,7 @@ class TopicTraffic:
     is_estimate: bool = False  # the rate was estimated from byte counts, not record counts
     counts: tuple[tuple[float, int], ...] = ()  # a (time, record count) pair for each recent change in the count
     is_remembered: bool = False  # the topic was used only before the cluster's start
+    resumed_ms: float = 0.0  # when the count changed after the last pause
 
     def count(self, records: int, now_ms: float) -> None:
         """Update the record rate, given the cumulative record count.
@@ -46,6 +49,8 @@ class TopicTraffic:
         if not self.counts or not 0 < self.counts[-1][1] <= records:
             self.counts = ((now_ms, records),)
         elif records > self.counts[-1][1]:
+            if not self.rate and now_ms - self.counts[-1][0] >= RATE_WINDOW_MS:
+                self.resumed_ms = now_ms
             window_start_ms = now_ms - (SPARSE_WINDOW_MS if 0 < self.rate < SPARSE_RATE_MAX else RATE_WINDOW_MS)
             older = sum(at_ms < window_start_ms for at_ms, _ in self.counts)
             (baseline_ms, baseline), *recent = self.counts[max(older - 1, 0) :]
@@ -53,6 +58,9 @@ class TopicTraffic:
             # pause.
             baseline_ms = max(baseline_ms, window_start_ms - RATE_WINDOW_MS)
             self.counts = ((baseline_ms, baseline), *recent, (now_ms, records))
+            since_pause = tuple((at_ms, count) for at_ms, count in self.counts if at_ms >= self.resumed_ms)
+            if len(since_pause) >= RESUMED_CHANGES_MIN:
+                self.counts = since_pause
         (first_ms, first), (last_ms, last) = self.counts[0], self.counts[-1]
         rate = (last - first) * 1000 / (last_ms - first_ms) if first_ms < last_ms else 0.0
         pause_ms = now_ms - last_ms

@@ -12,7 +12,7 @@ from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceS
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.ui.features.flow.project_drawing import ProjectDrawing, fitting_note, node_size
 from kafkalab.ui.features.flow.project_layout import ProjectLayout, Size
-from kafkalab.ui.features.flow.project_scene import NodeId, ProjectGraph, ProjectNode, project_graph
+from kafkalab.ui.features.flow.project_scene import NodeId, ProjectGraph, ProjectNode, mark_paused_demo, project_graph
 from kafkalab.ui.features.flow.summary_drawing import SummaryDrawing
 from kafkalab.ui.features.flow.summary_scene import summary_of
 from kafkalab.ui.model.cluster import ClusterModel
@@ -26,6 +26,7 @@ from kafkalab.ui.model.state.connect import ConnectorSign
 from kafkalab.ui.widgets.figures.shapes import Box, Text
 from tests.support.window.flow_samples import add_application, add_large_project, rough_width
 from tests.support.window.telemetry_samples import running
+from tests.ui.features.flow.test_client_columns import WORKLOAD
 
 
 @pytest.fixture
@@ -313,3 +314,12 @@ def test_demo_traffic_leaves_the_project_when_it_is_stopped(instances: tuple[str
     add_application(model, "demo-shop", writes=["demo-orders"])
     model.applications["demo-shop"].instances = instances
     assert is_tool(model.applications["demo-shop"]) == (not instances)
+
+
+def test_a_paused_demo_is_explained_on_its_producer_only(shop: ClusterModel) -> None:
+    add_application(shop, "demo-shop", writes=["demo-orders"])
+    add_application(shop, "demo-billing", ["demo-orders"])
+    graph = project_graph(shop, RankedList(shop))
+    before = dict(graph.nodes)
+    mark_paused_demo(graph, WORKLOAD)
+    assert [key.name for key, node in graph.nodes.items() if node != before[key]] == ["demo-shop"]

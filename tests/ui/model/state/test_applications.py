@@ -158,6 +158,15 @@ def test_a_late_summary_does_not_inflate_the_rate() -> None:
     assert traffic.rate == 1
 
 
+def test_a_pause_does_not_lower_the_rate_of_traffic_that_has_resumed() -> None:
+    traffic = TopicTraffic()
+    records = 0
+    for second in range(204):
+        records += 0 if 20 <= second < 200 else 2
+        traffic.count(records, second * 1_000)
+    assert traffic.rate == 2
+
+
 def test_the_records_from_before_the_first_count_do_not_inflate_the_rate() -> None:
     traffic = TopicTraffic()
     rates = []
