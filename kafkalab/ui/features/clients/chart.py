@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from PySide6.QtCore import QPointF, QRectF
-from PySide6.QtGui import QPainter, QPaintEvent, QPolygonF
+from PySide6.QtGui import QPainter, QPaintEvent, QPolygonF, QResizeEvent
 from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
 from kafkalab.ui.bridge.preloading import preload
@@ -26,6 +26,8 @@ if TYPE_CHECKING:
 
 SPANS_MS: Final = (60_000.0, 120_000.0, HISTORY_SPAN_MS)
 """The chart uses the shortest of these periods that covers its data."""
+ONE_LINE_WIDTH_MIN: Final = 520
+"""In a narrower card, a control leaves no room for the current value beside the title."""
 TICK_GAP_MIN: Final = 90
 LABEL_WIDTH_MAX: Final = 200
 LABEL_WIDTH_MIN: Final = 40
@@ -73,13 +75,30 @@ class ChartCard(QFrame):
         super().__init__()
         self.setProperty("role", "card")
         self.title, self.current, self.chart = label("", "strong"), ElidedLabel("", "muted"), StepChart()
-        head = hbox(self.title, (self.current, 1), *controls, spacing=10)
-        vbox(head, (self.chart, 1), on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 4), spacing=2)
+        self._controls = controls
+        self._head = hbox(self.title, (self.current, 1), *controls, spacing=10)
+        self._head.insertStretch(2)
+        self._column = vbox(self._head, (self.chart, 1), on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 4), spacing=2)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._place_current_value()
+
+    def _place_current_value(self) -> None:
+        is_crowded = self.width() < ONE_LINE_WIDTH_MIN and any(control.isVisibleTo(self) for control in self._controls)
+        is_beside_title = self._head.indexOf(self.current) >= 0
+        if is_crowded and is_beside_title:
+            self._head.removeWidget(self.current)
+            self._column.insertWidget(1, self.current)
+        elif not is_crowded and not is_beside_title:
+            self._column.removeWidget(self.current)
+            self._head.insertWidget(1, self.current, 1)
 
     def show_plot(self, title: str, current: str, plot: Plot) -> None:
         """Replace the card's contents."""
         self.title.setText(title)
         self.current.set_text(current)
+        self._place_current_value()
         self.chart.setAccessibleName(title)
         self.chart.setAccessibleDescription(current)
         self.chart.set_plot(plot)

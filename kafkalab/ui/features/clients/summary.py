@@ -96,9 +96,6 @@ class SummaryPage(RosterPage):
         self.note = ElidedLabel("", "muted")
         self.lag_view = Chooser(tr("Lag"))
         self.lag_view.offer([tr("Total"), tr("Records by partition"), tr("Seconds by partition")], "")
-        # The longest choice would leave no room for the current lag beside it.
-        self.lag_view.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
-        self.lag_view.view().setMinimumWidth(self.lag_view.view().sizeHintForColumn(0) + 2 * DOCK_PADDING)
         self.lag_view.currentIndexChanged.connect(self._choice_changed)
         self.lag, self.rate, self.latency = ChartCard(self.lag_view), ChartCard(), ChartCard()
         self.reads = PlainTable(context, tr("Partitions"), read_columns(partial(_Bar, tone=lambda: self._tone)), lambda row: row[:2])

@@ -93,3 +93,14 @@ def test_the_reset_form_offers_to_remove_crashed_members(window: MainWindow, mon
     tab.form.kinds["earliest"].click()
     window.refresh()
     assert tab.remove_members.isVisible() is has_crashed
+
+
+def test_the_current_lag_is_whole_on_a_laptop(qtbot: QtBot, window: MainWindow, cluster: SampleCluster, model: ClusterModel) -> None:
+    window.resize(1280, 720)
+    window.context.show_link(Link.group("billing"))
+    cluster.members = 0
+    cluster.advance(5_000)
+    window.apply(cluster.feed(model))
+    card = window.stage.findChild(SummaryPage).lag
+    qtbot.waitUntil(lambda: card.mapTo(window, card.rect().topLeft()).x() > window.width() / 2)
+    qtbot.waitUntil(lambda: card.current.text() == card.current.whole_text())
