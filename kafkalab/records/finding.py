@@ -25,7 +25,7 @@ from kafkalab.records.search.filters import Filter
 from kafkalab.records.search.mismatches import Evidence, needs_evidence
 from kafkalab.records.search.paths import paths_in
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, comparisons, parse
-from kafkalab.records.search.typos import check_filter
+from kafkalab.records.search.typos import check_filter, mentions_field
 from kafkalab.records.search.undecodable import CautiousFilter, is_opaque
 from kafkalab.records.sources import raise_if_incomplete
 from kafkalab.records.writing.conventions import PARTITIONS_SAMPLED, latest_records
@@ -102,6 +102,7 @@ class MatchReader:
         self.undecodable = ""
         """Describes the first record that the filter could not test."""
         self._client = client
+        self._where = where
         self._doubt = check_filter(where)
         node = parse(where)
         _check_transactions(node)
@@ -163,17 +164,31 @@ class MatchReader:
 
         :raises FilterError: if the filter probably has a typo, or the records have no field names.
         """
-        if self._doubt is not None and not has_matches:
+        if self._doubt is not None and not has_matches and self._may_mean_field(ranges):
             raise self._doubt
         if not any(map(needs_evidence, comparisons(self._node))):
             return
-        filled = [(partition, offsets) for partition, offsets in ranges.items() if offsets]
-        latest = latest_records(self.logs, dict(filled[:PARTITIONS_SAMPLED]), OFFSETS_SAMPLED)
+        latest = self._latest_records(ranges)
         paths = [path for comparison in comparisons(self._node) for path in paths_in(comparison.field)]
         for side in PARTS:
             if not has_matches and any(path.root == side and not path.steps[0].isdigit() for path in paths):
                 self._check_decodable(latest, side)
         Evidence(self.decoder, latest, partial(self._any_record, ranges), self._now_ms).check(self._node)
+
+    def _latest_records(self, ranges: Mapping[int, range]) -> list[ListedRecord]:
+        filled = [(partition, offsets) for partition, offsets in ranges.items() if offsets]
+        return latest_records(self.logs, dict(filled[:PARTITIONS_SAMPLED]), OFFSETS_SAMPLED)
+
+    def _may_mean_field(self, ranges: Mapping[int, range]) -> bool:
+        """Whether text such as ``level=error`` could be a query. Among plain text records, it can only be a text search."""
+        return mentions_field(self._where) or any(map(self._has_fields, self._latest_records(ranges)))
+
+    def _has_fields(self, record: ListedRecord) -> bool:
+        if any(name in self._where for name, _ in record.headers):
+            return True
+        if record.value is not None and _data(record, "value", self.decoder) is None:
+            return True  # Binary data may have fields too.
+        return any(isinstance(_data(record, side, self.decoder), dict | list) for side in PARTS)
 
     def _check_decodable(self, latest: list[ListedRecord], side: Side) -> None:
         decoded = [content for record in latest if (content := self.decoder.decode(record, side))]

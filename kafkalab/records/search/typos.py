@@ -41,7 +41,7 @@ def check_filter(text: str) -> FilterError | None:
     """Reject a comparison with an unknown field.
 
     Text such as ``level=error`` or ``coupon IS NULL`` can be either a query or a text search. For such text, an error is returned instead.
-    Raise it if no record contains the text.
+    Raise it if no record contains the text, unless there is no field that it could mean.
 
     :raises FilterError: if a field is unknown, or the filter is invalid.
     """
@@ -70,6 +70,11 @@ def check_filter(text: str) -> FilterError | None:
         )
         return FilterError(message.format(text=quote(text)))
     return doubt
+
+
+def mentions_field(text: str) -> bool:
+    """Whether a word in the text is one of the fields that every record has, or resembles one."""
+    return any(map(_nearest_root, re.findall(r"\w+", text)))
 
 
 def _unknown_conditions(text: str) -> Iterator[re.Match[str]]:

@@ -244,3 +244,21 @@ def test_seed_keeps_its_exception_type(lab, topic, fail_writes):
     with pytest.raises(ClientError) as caught:
         seeding.seed(lab, topic, ["a"])
     assert caught.value.may_have_written
+
+
+@pytest.mark.parametrize("values", [["level=info msg=ok"], []], ids=["plain text", "no records"])
+def test_text_with_an_operator_finds_nothing_where_it_can_mean_no_field(lab, topic, values):
+    for value in values:
+        lab.produce(topic, value)
+    assert lab.find_records(topic, "level=error") == []
+
+
+@pytest.mark.parametrize(
+    ("value", "where"),
+    [({"level": "error"}, "level=error"), (b"\xff\xfe\x01", "level=error"), ("text", "source=web"), ("text", "keys=o-7")],
+    ids=["JSON", "binary", "header", "key"],
+)
+def test_text_with_an_operator_is_rejected_where_it_may_mean_a_field(lab, topic, value, where):
+    lab.produce(topic, value, key="o-7", headers={"source": "web"})
+    with pytest.raises(InvalidArgument):
+        lab.find_records(topic, where)
