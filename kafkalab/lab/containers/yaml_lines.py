@@ -73,6 +73,9 @@ def _unquoted(quoted: str) -> str:
     """Strip the quotes from a YAML scalar, and escape it for a double-quoted ``.env`` value."""
     if quoted.startswith("'"):
         return _escaped(_folded(quoted[1:-1].replace("''", "'")))
+    if "\\" not in quoted:
+        # PyYAML is optional in kafkalab-headless, and is needed only for escapes.
+        return _escaped(_folded(quoted[1:-1]))
     import yaml
 
     try:

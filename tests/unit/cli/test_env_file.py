@@ -263,3 +263,9 @@ def test_a_formatted_directory_is_not_skipped_in_silence(caplog: pytest.LogCaptu
     assert "formatted" not in caplog.text
     assert read_options("serve", given).data_dir is None
     assert "kafka-server-start.sh server.properties, or add --data-dir logs" in caplog.text
+
+
+def test_quoted_yaml_values_need_no_yaml_library(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(sys.modules, "yaml", None)
+    variables = read_variables(written('KAFKA_CREATE_TOPICS: "orders:3:1,\n  users:1:1"\n'), {})
+    assert variables == [("KAFKA_CREATE_TOPICS", "orders:3:1, users:1:1", 1)]
