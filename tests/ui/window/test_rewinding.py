@@ -30,7 +30,7 @@ from kafkalab.ui.model.core.states import NodeState
 from kafkalab.ui.shell.actions.preferences import PreferencesDialog
 from kafkalab.ui.shell.frame.drops import handle_drop
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC, TOPICS
-from kafkalab.ui.shell.rewind.past import LENGTH
+from kafkalab.ui.shell.rewind.past import LENGTH, SIZE
 from tests.support.window.accessibility import obstacles
 from tests.support.window.findings import banner_menu
 from tests.support.window.pictures import flow_of
@@ -187,6 +187,7 @@ def test_the_history_limit_is_saved_when_preferences_close(scene: Scene) -> None
     dialog.open()
     dialog.reject()
     assert LENGTH.read(scene.window.settings) == 45
+    assert SIZE._replace(default=17).read(scene.window.settings) == 17
 
 
 def test_process_lookup_can_be_turned_off_in_the_preferences(scene: Scene) -> None:

@@ -187,7 +187,9 @@ class PreferencesDialog(FormDialog):
 
     def _save_limits(self) -> None:
         for bound, field in self.bounds.items():
-            self._context.settings.put(bound.key, field.value())
+            # A default that is stored would not follow a later version's.
+            if field.value() != bound.read(self._context.settings):
+                self._context.settings.put(bound.key, field.value())
         apply_bounds(self._context)
 
     def _restore_defaults(self) -> None:
