@@ -229,6 +229,24 @@ def test_a_slow_consumer_that_crashes_has_crashed_since_its_exit(model, cluster,
     assert [entry.since_ms for entry in findings.entries] == [exited_ms]
 
 
+def test_a_hung_consumer_that_leaves_its_group_has_stopped_since_it_left(model, cluster, findings):
+    tell(model, "ok", is_certain=False)
+    cluster.run(model, 2_000)
+    left = replace(finding("max-poll-interval", "billing", application="flights"), first_ms=model.now_ms)
+    tell(model, "stopped", left)
+    assert [entry.since_ms for entry in findings.entries] == [left.first_ms]
+
+
+@pytest.mark.parametrize(("began_ms", "count"), [(1, 1), (-60_000, 2)], ids=["during", "before"])
+def test_a_symptom_that_was_hidden_is_not_resolved_separately(model, findings, began_ms, count):
+    cause = replace(finding("same-offset", "billing", application="flights"), first_ms=model.now_ms)
+    symptom = finding("no-progress", "billing", application="flights", is_over=True)
+    symptom = replace(symptom, first_ms=model.now_ms + began_ms, last_ms=model.now_ms + began_ms)
+    tell(model, "stuck", cause)
+    tell(model, "ok", symptom)
+    assert len(findings.resolved()) == count
+
+
 def test_a_crash_is_resolved_although_the_restarted_consumer_has_yet_to_prove_itself(model, findings):
     tell(model, "exited", BAD_RECORD)
     tell(model, "ok", is_certain=False)

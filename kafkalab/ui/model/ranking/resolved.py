@@ -48,8 +48,8 @@ def _of_state(cluster: ClusterModel, episode: StateEpisode) -> Resolved:
 
 
 def _of_findings(cluster: ClusterModel) -> Iterator[Resolved]:
-    told = cluster.episodes.told_findings()
-    for problem in resolved_problems(finding for finding in cluster.findings if finding.is_warning and finding.key not in told):
+    warnings = (finding for finding in cluster.findings if finding.is_warning and finding.is_resolved)
+    for problem in resolved_problems(cluster.episodes.untold(warnings)):
         first = problem.findings[0]
         until_ms = max(finding.last_ms for finding in problem.findings)
         yield Resolved(first.key, Rank.WARNING, first.first_ms, until_ms, labeled_text(cluster, first), until_ms)

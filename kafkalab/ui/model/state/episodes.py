@@ -7,7 +7,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
-from kafkalab.analysis.ranking import Problem, Rank
+from kafkalab.analysis.ranking import CAUSES, Problem, Rank
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Node
 from kafkalab.ui.model.core.outages import Outage
@@ -53,8 +54,17 @@ class StateEpisode:
     until_ms: float = 0.0
     exited_ms: float = 0.0
     """When the application first exited, if it had another problem before."""
+    stopped_ms: float = 0.0
+    """When its consumer first stopped, if it had another problem before."""
     told: set[tuple[str, ...]] = field(default_factory=set)
     """The keys of the findings that have explained it."""
+
+    def has_symptom(self, finding: Finding) -> bool:
+        """Whether a finding says the same about the same time."""
+        problem = self.problem
+        if problem.state is None or finding.application != problem.application or finding.kind not in CAUSES[problem.state]:
+            return False
+        return self.since_ms <= finding.first_ms and finding.last_ms <= self.until_ms
 
 
 class Episodes:
@@ -71,7 +81,11 @@ class Episodes:
         episode = self._states.get(problem.application)
         if episode is None:
             return 0.0
-        return episode.exited_ms if problem.is_exit and episode.exited_ms else episode.since_ms
+        if problem.is_exit:
+            return episode.exited_ms or episode.since_ms
+        if problem.state == "stopped":
+            return episode.stopped_ms or episode.since_ms
+        return episode.since_ms
 
     def follow_states(self, problems: Iterable[Problem], applications: Mapping[str, Application], now_ms: float) -> None:
         before = self._states
@@ -89,6 +103,9 @@ class Episodes:
                 episode = None
             if episode is not None and problem.is_exit and not episode.problem.is_exit:
                 episode.exited_ms = episode.exited_ms or summary.ended_ms or now_ms
+            if episode is not None and problem.state == "stopped" and episode.problem.state != "stopped":
+                stopped_ms = problem.findings[0].first_ms if problem.findings else now_ms
+                episode.stopped_ms = episode.stopped_ms or max(stopped_ms, episode.since_ms)
             if episode is None:
                 starts_ms = [summary.ended_ms or now_ms, *(finding.first_ms for finding in problem.findings)]
                 episode = StateEpisode(min(starts_ms), problem, summary.status_reason, now_ms)
@@ -113,9 +130,11 @@ class Episodes:
                 return episode
         return None
 
-    def told_findings(self) -> set[tuple[str, ...]]:
-        """Return the keys of the findings that are part of an episode."""
-        return {key for episode in (*self._states.values(), *self.past_states) for key in episode.told}
+    def untold(self, findings: Iterable[Finding]) -> list[Finding]:
+        """Return the findings that are not part of an episode, either as its explanation or as a symptom that was hidden at the time."""
+        told = {key for episode in (*self._states.values(), *self.past_states) for key in episode.told}
+        others = (finding for finding in findings if finding.key not in told)
+        return [finding for finding in others if not any(episode.has_symptom(finding) for episode in self.past_states)]
 
     def end_outage(self, now_ms: float) -> None:
         episode = self.outage
