@@ -144,7 +144,7 @@ def application_face(cluster: ClusterModel, application: Application, *, hides_s
     word = status.sign.word if status.is_notable or not application.is_running else ""
     if word and not status.is_certain:
         word = status.sign.text
-    count = f"× {len(application.instances)}" if len(application.instances) > 1 else ""
+    count = trn("{n} instance", "{n} instances", len(application.instances)) if len(application.instances) > 1 else ""
     runs = application.runs_words
     about = _joined(application.name if application.name != application.label else "", application.software, runs)
     return Face(
