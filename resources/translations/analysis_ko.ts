@@ -1506,8 +1506,8 @@
       <translation>KafkaJS는 핸들러 실행 중에 하트비트를 보내지 않습니다. 핸들러에서 heartbeat()를 호출하거나 {setting} 값을 늘리세요.</translation>
     </message>
     <message>
-      <source>{client} disconnected without leaving group {group}, so its partitions were not consumed for {span}.</source>
-      <translation>{client} 클라이언트가 {group} 그룹을 떠나지 않고 연결을 끊어, {span} 동안 그 파티션을 읽는 컨슈머가 없었습니다.</translation>
+      <source>{client} disconnected without leaving group {group}, so no other member could take over for {span}.</source>
+      <translation>{client}에서 {group} 그룹을 떠나지 않고 연결을 끊어, {span} 동안 다른 멤버가 넘겨받지 못했습니다.</translation>
     </message>
     <message>
       <source>This problem occurred after a fault in the cluster. Increase {setting} so that the consumer stays in its group during such outages.</source>

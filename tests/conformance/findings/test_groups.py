@@ -224,7 +224,7 @@ def test_a_killed_consumer_gets_a_hint_that_its_partitions_waited(lab: Lab, pati
             wait_for(lambda: lab.requests("Heartbeat", group=topic) or None, "a heartbeat")
         finding = patients.found("missed-heartbeats")
         assert not finding.is_warning
-        assert finding.text.endswith(f"without leaving group {topic}, so its partitions were not consumed for {timeout_ms // 1000} s.")
+        assert finding.text.endswith(f"without leaving group {topic}, so no other member could take over for {timeout_ms // 1000} s.")
 
     patients.with_short_session(scenario)
 

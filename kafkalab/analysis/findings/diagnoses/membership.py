@@ -298,7 +298,7 @@ class MissedHeartbeats(_Removal):
             elif member.instance_id is not None or (member.protocol == "classic" and instance_of(member.client.client_id)):
                 continue  # Static members and Kafka Streams are expected to close without leaving the group.
             else:
-                text = translatable("{client} disconnected without leaving group {group}, so its partitions were not consumed for {span}.")
+                text = translatable("{client} disconnected without leaving group {group}, so no other member could take over for {span}.")
                 advice = self._advice_to_close(member.group)
             if not is_calm:
                 advice = translatable(
