@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import math
 import sys
 import threading
+import time
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -35,6 +37,8 @@ RETENTION_CHECK_S: Final = 5.0
 
 Brokers check every five minutes by default. Lowering ``log.retention.check.interval.ms`` would also delete the user's records sooner.
 """
+JUST_RESUMED_S: Final = 20.0
+"""About how long the logs take to fill again after retention has emptied them during a pause."""
 BILLING_CONSUMERS: Final = 2
 STOP_TIMEOUT_S: Final = 30.0
 
@@ -57,6 +61,7 @@ class AppDemo(Workload):
         self._earlier_ends: Mapping[int, int] = {}  # by partition, where the records from earlier runs of the cluster end
         self._is_abandoned = False
         self._is_paused = False
+        self._resumed_s = -math.inf
         self._pausing = threading.Lock()
         self._closing = threading.Event()
         self._upkeep = threading.Thread(target=self._keep_up, name="kafkalab-demo-retention", daemon=True)
@@ -64,7 +69,13 @@ class AppDemo(Workload):
 
     def status(self) -> WorkloadStatus:
         status = super().status()
-        return replace(status, can_reset=True, has_earlier_records=bool(self._earlier_ends), is_paused=self._is_paused and status.running)
+        return replace(
+            status,
+            can_reset=True,
+            has_earlier_records=bool(self._earlier_ends),
+            is_paused=self._is_paused and status.running,
+            has_just_resumed=time.monotonic() - self._resumed_s < JUST_RESUMED_S and status.running,
+        )
 
     def set_abandoned(self, is_abandoned: bool) -> None:
         """Pause the producer while nobody has looked at the window for minutes, unless another window or client wants its records.
@@ -125,7 +136,10 @@ class AppDemo(Workload):
 
     def _update_pause(self) -> None:
         with self._pausing:
+            was_paused = self._is_paused
             self._is_paused = self._is_abandoned and not self._has_audience()
+            if was_paused and not self._is_paused:
+                self._resumed_s = time.monotonic()
 
     def _has_audience(self) -> bool:
         connections = self._cluster.hub.view().of(ConnectionKey).values()

@@ -37,4 +37,5 @@ class WorkloadStatus:
     buffered: int = 0  # number of records that the running producer holds, including those that await an acknowledgement
     can_reset: bool = False
     is_paused: bool = False  # the producer sends nothing until somebody returns to the window
+    has_just_resumed: bool = False
     has_earlier_records: bool = False  # the topic has records from an earlier run of the cluster, whose writers are unknown

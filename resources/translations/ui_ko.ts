@@ -1500,6 +1500,12 @@
       <source>Tools and exited</source>
       <translation>도구 및 종료된 스크립트</translation>
     </message>
+    <message numerus="yes">
+      <source>{n} instances</source>
+      <translation>
+        <numerusform>인스턴스 {n}개</numerusform>
+      </translation>
+    </message>
     <message>
       <source>active</source>
       <translation>활성</translation>

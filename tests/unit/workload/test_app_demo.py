@@ -182,7 +182,9 @@ def test_an_abandoned_demo_sends_nothing_until_somebody_returns(lab: ClusterHost
         demo.start()
         wait_for(lambda: len(rates) > 4, "a second of the producer's rounds")
         assert demo.status().sent == 0
+        assert not demo.status().has_just_resumed
         demo.set_abandoned(False)
+        assert demo.status().has_just_resumed
         wait_for(lambda: demo.status().acknowledged > 0, "a record")
 
 

@@ -111,10 +111,13 @@ class ProgramCards:
         state = ProgramState[client.state.upper()]
         controls = _with_state(self._buttons.for_producer(name, state, settings, is_demo=True), *plain_state_words(state))
         delivered = _delivery_words(status.acknowledged, status.failed, status.acks)
+        note = unused_partitions_note(partition_count) if self._explains else ""
+        if status.has_just_resumed:
+            note = tr("It paused while you were away. Retention went on deleting old records.")
         return controls._replace(
             activity=tr("paused until you return") if status.is_paused else delivered,
             waiting=demo.waiting,
-            note=unused_partitions_note(partition_count) if self._explains else "",
+            note=note,
         )
 
     def _producer(self, program: ProgramStatus, partition_count: int) -> ClientControls:

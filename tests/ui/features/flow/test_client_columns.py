@@ -212,6 +212,13 @@ def test_the_demo_producer_says_that_it_is_paused() -> None:
     assert world.texts().keys() - running == {"paused until you return"}
 
 
+def test_the_demo_producer_explains_the_empty_logs_after_a_pause() -> None:
+    world = World()
+    running = world.texts().keys()
+    world.demo = Demo(replace(WORKLOAD, has_just_resumed=True), 0)
+    assert "paused" in " ".join(world.texts().keys() - running)
+
+
 def test_a_producer_shows_its_acknowledged_or_waiting_records() -> None:
     world = World()
     assert "9 acknowledged" in world.texts()
