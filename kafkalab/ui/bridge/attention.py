@@ -53,6 +53,7 @@ class Attention(QObject):
         self._visible_windows = visible_windows
         self._used_s = now_s()
         self._is_unused = False
+        self._is_stopped = False
         self._resting_since_s = 0.0
         self._needs: list[Callable[[], bool]] = []
         self._pointer = QCursor.pos()
@@ -74,6 +75,13 @@ class Attention(QObject):
     def start(self) -> None:
         """Start watching the focus and the pointer. Until then, the window is unattended only while it is out of sight."""
         self._timer.start()
+
+    def stop(self) -> None:
+        """Stop watching. The native window still receives events while the widget is being destroyed."""
+        self._timer.stop()
+        self._window.removeEventFilter(self)
+        self._is_stopped = True
+        self._follow_pointer()
 
     def keep_awake(self, is_needed: Callable[[], bool]) -> None:
         """Prevent the window from resting while ``is_needed`` returns True."""
@@ -118,7 +126,7 @@ class Attention(QObject):
         handle: QWindow | None = self._window.windowHandle()
         if handle is None:
             return
-        if self.is_attended:
+        if self.is_attended or self._is_stopped:
             handle.removeEventFilter(self)
         else:
             handle.installEventFilter(self)

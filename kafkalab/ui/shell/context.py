@@ -148,6 +148,7 @@ class WindowContext(QObject):
         gateway.finished.connect(self._command_finished)
         self.jobs.failed.connect(self._show_job_failure)
         self.closing.connect(self.jobs.close)
+        self.closing.connect(self.attention.stop)
         self.saved.failed.connect(self._show_error)
         self.closing.connect(self._retry_save)
         if problem := self.saved.problem():

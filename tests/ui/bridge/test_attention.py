@@ -98,3 +98,11 @@ def test_the_focus_counts_only_in_the_windows_own_dialogs(watched: Watched, monk
     monkeypatch.setattr(QApplication, "activeWindow", lambda: dialog)
     watched.wait(UNATTENDED_AFTER_S)
     assert watched.attention.is_attended == is_own
+
+
+def test_a_closing_window_ignores_the_events_of_its_native_window(watched: Watched) -> None:
+    watched.window.winId()
+    watched.wait(UNATTENDED_AFTER_S)
+    watched.attention.stop()
+    QApplication.sendEvent(watched.window.windowHandle(), QEvent(QEvent.Type.WindowDeactivate))
+    assert not watched.attention.is_attended
