@@ -274,6 +274,10 @@
   <context>
     <name>kafkalab/ui/features/learn/pointer.py</name>
     <message>
+      <source>Right-click the banner</source>
+      <translation>배너를 마우스 오른쪽 버튼으로 클릭</translation>
+    </message>
+    <message>
       <source>Select {name} in the table</source>
       <translation>표에서 {name} 선택</translation>
     </message>

@@ -249,6 +249,10 @@
   <context>
     <name>kafkalab/ui/features/topics/fresh_start.py</name>
     <message>
+      <source>delete all</source>
+      <translation>모두 삭제</translation>
+    </message>
+    <message>
       <source>Topics, configs, schemas, ACLs, users and quotas are kept. Offsets do not restart at 0. The ledger and the findings are cleared. This cannot be undone.</source>
       <translation>토픽, 설정, 스키마, ACL, 사용자, 할당량은 유지됩니다. 오프셋은 0부터 다시 시작하지 않습니다. 원장과 진단 결과는 지워집니다. 실행 취소할 수 없습니다.</translation>
     </message>

@@ -208,7 +208,14 @@ class Pointer(QObject):
         if word in ("field", "setting"):
             field = stage.tab.built and (stage.tab.built.focusProxy() or _visible(stage.tab.findChildren(QLineEdit)))
             return None if field is None else PointedControl(field, [name or field.accessibleName()])
-        return self._button(stage.findChildren(QAbstractButton, word))
+        return self._button(stage.findChildren(QAbstractButton, word)) or self._in_banner(word)
+
+    def _in_banner(self, word: str) -> PointedControl | None:
+        """Find an action in the banner's context menu. Only its first action has a button."""
+        banner = self._context.stage.diagnosis
+        actions = banner.displayed.actions if banner.isVisible() and banner.displayed is not None else ()
+        action = next((action for action in actions if action.action == word), None)
+        return None if action is None else PointedControl(banner, [tr("Right-click the banner"), action.label])
 
     def _action(self, name: str) -> PointedControl | None:
         """Find the button for an action. If the action has no button, find the menu that contains it."""

@@ -8,7 +8,7 @@ from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.lab.commands.fresh_start import connector_topics, topics_to_empty, tracks_offsets
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.features.topics.record_counts import count_records
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.states import NodeState
@@ -19,7 +19,7 @@ from kafkalab.ui.theme.formats import join_names, short_name
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.boxes import hbox
 
-CONFIRMATION: Final = "delete all"
+CONFIRMATION: Final = translatable("delete all")
 NAMES_MAX: Final = 8
 
 
@@ -31,7 +31,7 @@ class FreshStartDialog(ChangeDialog):
             "Topics, configs, schemas, ACLs, users and quotas are kept. Offsets do not restart at 0. The ledger and the findings are "
             "cleared. This cannot be undone."
         )
-        super().__init__(context, tr("Delete all records and offsets"), tr("Delete all"), note, confirm=CONFIRMATION)
+        super().__init__(context, tr("Delete all records and offsets"), tr("Delete all"), note, confirm=tr(CONFIRMATION))
         self._is_stopping_clients = False
         self._refusal = ""
         self.remarks = label("", wrap=True)
