@@ -142,8 +142,9 @@ def check_flow(window: MainWindow, summary: ApplicationSummary, sign: Sign) -> N
 def check_pages(window: MainWindow, summaries: Sequence[ApplicationSummary]) -> None:
     assert window.cluster.applications.keys() == {summary.name for summary in summaries}
     for summary in summaries:
+        signs = STATUS_SIGNS if summary.is_certain else UNCERTAIN_SIGNS
         for check in (check_sidebar, check_table, check_page_and_inspector, check_flow):
-            check(window, summary, STATUS_SIGNS[summary.status])
+            check(window, summary, signs[summary.status])
 
 
 # --- hand-written summaries -------------------------------------------------------------------------
@@ -196,6 +197,13 @@ def test_every_page_shows_the_status_and_lag_of_the_summary(window: MainWindow, 
     for at_ms in list(moments)[3:1:-1]:
         window.context.player.show(at_ms)
         check_pages(window, [moments[at_ms]])
+
+
+@pytest.mark.parametrize("status", ["stuck", "stopped"])
+def test_every_page_shows_an_uncertain_status_as_uncertain(window: MainWindow, cluster: SampleCluster, status: Status) -> None:
+    summary = replace(billing(window, status, 7), is_certain=False)
+    publish(window, cluster, summary)
+    check_pages(window, [summary])
 
 
 @pytest.mark.parametrize("step_ms", [10, 110])
@@ -364,7 +372,7 @@ def test_a_pipeline_has_the_same_statuses_everywhere(qapp: QApplication, tmp_pat
             """Return the summaries if they have the expected statuses and lags, and both the window and HTTP have received them."""
             summaries, replies = lab.applications(), call(lab, "/v1/applications").body
             window.apply(window.history.apply(*reader.drain(), time.time() * 1000))
-            fields = ("name", "label", "framework", "status", "status_reason", "lag")
+            fields = ("name", "label", "framework", "status", "is_certain", "status_reason", "lag")
             values = {tuple(getattr(summary, field) for field in fields) for summary in summaries}
             shown = {tuple(getattr(found.summary, field, None) for field in fields) for found in window.cluster.applications.values()}
             is_same = values == shown == {tuple(reply[field] for field in fields) for reply in replies}
