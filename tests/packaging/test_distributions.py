@@ -84,11 +84,15 @@ def environment(tmp_path: Path) -> Environment:
     return Environment(tmp_path)
 
 
-def test_headless_is_small_and_names_what_it_lacks(environment: Environment) -> None:
+def test_headless_is_small(environment: Environment) -> None:
     # The lower bounds are fixed releases, so the size changes with KafkaLab and its list of dependencies, not with their releases.
     environment.pip("install", "--compile-bytecode", *LOWEST, "-r", HEADLESS / "pyproject.toml", HEADLESS)
     files = [path for path in environment.root.rglob("*") if path.is_file() and not path.is_symlink()]
     assert sum(path.stat().st_size for path in files) <= HEADLESS_SIZE_MAX_BYTES
+
+
+def test_headless_names_what_it_lacks(environment: Environment) -> None:
+    environment.pip("install", "--compile-bytecode", *LOWEST, "-r", HEADLESS / "pyproject.toml", HEADLESS)
     assert not list(environment.scripts.glob("kafka-*"))
     environment.create_topic()
     prepare_download = (
