@@ -60,6 +60,7 @@ class NotingTraffic:
         self.stop_reason = ""
         self.topic_id = ""
         self.can_reset = False
+        self.is_paused = False
 
     @property
     def running(self) -> bool:
