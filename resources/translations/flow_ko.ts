@@ -939,8 +939,8 @@
       <translation>그룹 추가</translation>
     </message>
     <message>
-      <source>It paused while you were away. Retention went on deleting old records.</source>
-      <translation>자리를 비운 동안 일시 중지했습니다. 그동안에도 보존 정책이 오래된 레코드를 삭제했습니다.</translation>
+      <source>Resumed after a pause. While you were away, retention went on deleting old records.</source>
+      <translation>일시 중지 후 재개했습니다. 자리를 비운 동안에도 보존 정책이 오래된 레코드를 삭제했습니다.</translation>
     </message>
     <message>
       <source>paused until you return</source>

@@ -113,7 +113,7 @@ class ProgramCards:
         delivered = _delivery_words(status.acknowledged, status.failed, status.acks)
         note = unused_partitions_note(partition_count) if self._explains else ""
         if status.has_just_resumed:
-            note = tr("It paused while you were away. Retention went on deleting old records.")
+            note = tr("Resumed after a pause. While you were away, retention went on deleting old records.")
         return controls._replace(
             activity=tr("paused until you return") if status.is_paused else delivered,
             waiting=demo.waiting,

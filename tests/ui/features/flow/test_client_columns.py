@@ -216,7 +216,7 @@ def test_the_demo_producer_explains_the_empty_logs_after_a_pause() -> None:
     world = World()
     running = world.texts().keys()
     world.demo = Demo(replace(WORKLOAD, has_just_resumed=True), 0)
-    assert "paused" in " ".join(world.texts().keys() - running)
+    assert "pause" in " ".join(world.texts().keys() - running)
 
 
 def test_a_producer_shows_its_acknowledged_or_waiting_records() -> None:
