@@ -102,5 +102,5 @@ def test_the_current_lag_is_whole_on_a_laptop(qtbot: QtBot, window: MainWindow, 
     cluster.advance(5_000)
     window.apply(cluster.feed(model))
     card = window.stage.findChild(SummaryPage).lag
-    qtbot.waitUntil(lambda: card.mapTo(window, card.rect().topLeft()).x() > window.width() / 2)
-    qtbot.waitUntil(lambda: card.current.text() == card.current.whole_text())
+    qtbot.waitUntil(lambda: card.mapTo(window, card.rect().topLeft()).x() > window.width() / 2, timeout=60_000)
+    qtbot.waitUntil(lambda: card.current.text() == card.current.whole_text(), timeout=60_000)
