@@ -4046,9 +4046,27 @@
       <translation>원인 보기</translation>
     </message>
     <message numerus="yes">
+      <source>{topic} holds up to {n} dead letters.</source>
+      <translation>
+        <numerusform>{topic}에 데드 레터가 최대 {n}개 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>up to {n} dead letters</source>
+      <translation>
+        <numerusform>데드 레터 최대 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
       <source>{topic} holds {n} dead letters.</source>
       <translation>
         <numerusform>{topic}에 데드 레터 {n}개가 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} dead letters</source>
+      <translation>
+        <numerusform>데드 레터 {n}개</numerusform>
       </translation>
     </message>
     <message numerus="yes">
@@ -4064,12 +4082,6 @@
     <message>
       <source>Written by {applications}.</source>
       <translation>기록한 애플리케이션: {applications}.</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} dead letters</source>
-      <translation>
-        <numerusform>데드 레터 {n}개</numerusform>
-      </translation>
     </message>
     <message>
       <source>Resend…</source>

@@ -9,12 +9,12 @@ import pytest
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.ledger import RecordsLost
-from kafkalab.ui.features.topics.record_counts import count_records
 from kafkalab.ui.itemmodels.inspected_nodes import inspect_node
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.diagnoses.forecast import deletion_words
 from kafkalab.ui.model.listings.ledger_words import COUNTS, count_tip, count_words
+from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.model.state.ledger import Count
 from kafkalab.ui.model.timeline.rows import LATE_MAX_MS
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec

@@ -7,11 +7,11 @@ from typing import Final
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.lab.commands.fresh_start import connector_topics, topics_to_empty, tracks_offsets
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.features.topics.record_counts import count_records
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.states import NodeState
+from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
 from kafkalab.ui.shell.changes.members import RemoveMembersButton, advice_for, is_connected
 from kafkalab.ui.shell.context import WindowContext

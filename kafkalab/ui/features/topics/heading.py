@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from kafkalab.ui.features.topics.record_counts import count_records
 from kafkalab.ui.itemmodels.inspected_partitions import topic_size
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Heading
 from kafkalab.ui.terms import with_terms

@@ -6,12 +6,12 @@ from math import inf
 from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.levels import RetentionFacts
-from kafkalab.ui.features.topics.record_counts import RecordCount, count_records
 from kafkalab.ui.itemmodels.tables import Column, Order
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.core.entities import Topic
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.diagnoses.retention import plain_span, short_ago
+from kafkalab.ui.model.record_counts import RecordCount, count_records
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_rate
 
 

@@ -11,9 +11,9 @@ from kafkalab.engine.common.config.topic_config import validate_topic_configs
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.topic_names import collision_key, invalid_topic_name
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.features.topics.record_counts import count_records
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog, confirm
 from kafkalab.ui.shell.changes.parts import text_field
 from kafkalab.ui.shell.context import WindowContext

@@ -19,6 +19,7 @@ from kafkalab.ui.model.listings.findings import labeled_text
 from kafkalab.ui.model.listings.ledger_words import COUNTS, cause_words, trouble_words
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.ranking.resent import ResentRecords
+from kafkalab.ui.model.record_counts import RecordCount, count_records
 from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.model.why import CountOf
 from kafkalab.ui.theme.formats import join_names
@@ -77,11 +78,12 @@ def dead_letter_entries(cluster: ClusterModel, resent: ResentRecords) -> Iterato
     recognized = {topic for summary in summaries if summary is not None for topic in summary.dead_letter_topics}
     for topic in cluster.topics.values():
         if topic.name in recognized or (not topic.internal and is_dead_letter_name(topic.name)):
-            if count := sum(max(partition.high_watermark - partition.log_start_offset, 0) for partition in topic.partitions.values()):
-                yield _dead_letters(cluster, topic, count, resent.count(topic, cluster.now_ms))
+            held = count_records(topic, may_be_compacted=cluster.attachment is not None)
+            if held.records > 0:
+                yield _dead_letters(cluster, topic, held, resent.count(topic, cluster.now_ms))
 
 
-def _dead_letters(cluster: ClusterModel, topic: Topic, count: int, resent: int) -> Entry:
+def _dead_letters(cluster: ClusterModel, topic: Topic, held: RecordCount, resent: int) -> Entry:
     reports = [each for each in cluster.findings if each.kind == DEAD_LETTERED and each.subject.endswith(f" {topic.name}")]
     latest = max(reports, key=lambda finding: finding.last_ms, default=None)
     writers = [application for application in cluster.applications.values() if topic.name in application.writes]
@@ -89,10 +91,16 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, count: int, resent: int) 
     records = sum(writes.records for writes in written)
     # Offsets also count transaction markers, so the writers' count is better if it covers the whole log.
     is_transactional = any(producer.transactional_id for each in writers for producer in _producers(each))
-    if is_transactional and records:
-        count = min(count, records)
-    headline = trn("{topic} holds {n} dead letter.", "{topic} holds {n} dead letters.", count, topic=topic.name)
-    is_handled = resent >= count
+    count = min(held.records, records) if is_transactional and records else held.records
+    if held.is_upper_bound:
+        headline = trn("{topic} holds up to {n} dead letter.", "{topic} holds up to {n} dead letters.", count, topic=topic.name)
+        label = trn("up to {n} dead letter", "up to {n} dead letters", count)
+    else:
+        headline = trn("{topic} holds {n} dead letter.", "{topic} holds {n} dead letters.", count, topic=topic.name)
+        label = trn("{n} dead letter", "{n} dead letters", count)
+    # The records that compaction removed may be the resent ones.
+    leaders = filter(None, (partition.leader_replica for partition in topic.partitions.values()))
+    is_handled = resent >= count + sum(max(0, leader.empty_offsets) for leader in leaders)
     if resent:
         headline += " " + trn("{n} was resent from this window.", "{n} were resent from this window.", min(resent, count))
     show = NoticeAction(tr("Show them"), "record", topic.link, (topic.name,))
@@ -109,7 +117,7 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, count: int, resent: int) 
         title=topic.name,
         headline=headline,
         cause=cause,
-        label=trn("{n} dead letter", "{n} dead letters", count),
+        label=label,
         since_ms=min((finding.first_ms for finding in reports), default=0.0),
         actions=(show,) if is_handled else (show, NoticeAction(tr("Resend…"), "dead_letters.resend", topic.link)),
         marked=frozenset({topic.link}),

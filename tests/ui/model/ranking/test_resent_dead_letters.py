@@ -1,9 +1,10 @@
-"""Tests that the entry of a dead-letter topic accounts for the records that were resent."""
+"""Tests that the entry of a dead-letter topic counts its records, and accounts for those that were resent."""
 
 import pytest
 
 from kafkalab.analysis.ranking import Rank
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.entities import Partition, Replica, Topic
 from kafkalab.ui.model.ranking.of_records import dead_letter_entries
 from kafkalab.ui.model.ranking.resent import ResentRecords
@@ -11,17 +12,19 @@ from kafkalab.ui.model.ranking.resent import ResentRecords
 NAME = "orders-dlq"
 
 
-def topic_of(start=0, end=3, topic_id="first"):
-    partition = Partition(NAME, 0, leader=1, replicas={1: Replica(NAME, 0, 1, log_start_offset=start, high_watermark=end)})
+def topic_of(start=0, end=3, topic_id="first", compacted=0):
+    replica = Replica(NAME, 0, 1, log_start_offset=start, high_watermark=end, empty_offsets=compacted)
+    partition = Partition(NAME, 0, leader=1, replicas={1: replica})
     return Topic(NAME, topic_id, partitions={0: partition})
 
 
-def entry_after(*resends, topic=None, now_ms=2.0):
+def entry_after(*resends, topic=None, now_ms=2.0, attachment=None):
     resent = ResentRecords()
     for offsets in resends:
         resent.add(topic_of(), [(0, offset) for offset in offsets], 2.0)
     cluster = ClusterModel()
     cluster.now_ms = now_ms
+    cluster.attachment = attachment
     cluster.topics[NAME] = topic or topic_of()
     (entry,) = dead_letter_entries(cluster, resent)
     return entry
@@ -43,3 +46,23 @@ def test_a_new_dead_letter_is_a_warning_again(topic):
 
 def test_it_is_a_warning_when_rewound_to_before_the_resend():
     assert entry_after([0, 1, 2], now_ms=1.0).rank is Rank.WARNING
+
+
+def test_compacted_records_are_not_counted():
+    assert entry_after(topic=topic_of(end=9, compacted=6)).label == entry_after().label
+
+
+def test_a_resent_record_that_was_compacted_does_not_stand_for_its_successor():
+    assert entry_after([0, 1], topic=topic_of(compacted=1)).rank is Rank.WARNING
+
+
+def test_the_count_of_an_attached_cluster_is_an_upper_bound(snapshot):
+    entry = entry_after(attachment=Attachment("localhost:9092"))
+    assert [entry.headline, entry.label] == snapshot
+
+
+def test_a_follower_gives_the_count_until_the_new_leader_has_reported():
+    topic = topic_of()
+    topic.partitions[0].leader = 2
+    topic.partitions[0].replicas[2] = Replica(NAME, 0, 2, high_watermark=-1)
+    assert entry_after(topic=topic).label == entry_after().label

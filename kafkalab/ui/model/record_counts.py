@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from kafkalab.ui.model.core.entities import Topic
+from kafkalab.ui.model.core.entities import Partition, Replica, Topic
 from kafkalab.ui.theme.formats import format_offset
 
 
@@ -26,9 +26,17 @@ def count_records(topic: Topic, *, may_be_compacted: bool) -> RecordCount:
     """
     records, is_upper_bound = -1, False
     for partition in topic.partitions.values():
-        replica = partition.leader_replica or next(iter(partition.replicas.values()), None)
+        replica = _best_known_replica(partition)
         if replica is not None and replica.high_watermark >= replica.log_start_offset >= 0:
             offsets = replica.high_watermark - replica.log_start_offset
             records = max(records, 0) + max(0, offsets - max(0, replica.empty_offsets))
             is_upper_bound |= replica.empty_offsets < 0 or (may_be_compacted and not replica.segment_list)
     return RecordCount(records, is_upper_bound)
+
+
+def _best_known_replica(partition: Partition) -> Replica | None:
+    """Return the leader, or the replica with the highest high watermark while the leader's is unknown."""
+    leader = partition.leader_replica
+    if leader is not None and leader.high_watermark >= 0:
+        return leader
+    return max(partition.replicas.values(), key=lambda replica: replica.high_watermark, default=None)
