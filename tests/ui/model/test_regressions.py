@@ -196,6 +196,30 @@ def test_a_deleted_group_stays_away_when_its_event_comes_last() -> None:
     assert name not in model.groups and "was removed" in model.timeline[-1].headline
 
 
+@pytest.mark.parametrize("is_topic_deleted", [False, True])
+def test_a_deleted_group_stays_away_when_its_offset_is_reported_last(is_topic_deleted):
+    model = ClusterModel()
+    now_ms = samples.running(model).now_ms
+    key = lv.GroupOffsetKey("billing", "orders", 0)
+    offset = lv.GroupOffsetLevel(offset=42, leader_epoch=0, metadata="", commit_ms=0, coordinator_epoch=0)
+    model.apply([], {lv.GroupKey("billing"): None, key: offset}, 0, now_ms)
+    if is_topic_deleted:
+        model.groups["billing"].partitions.clear()
+    change = model.apply([], {key: None}, 0, now_ms)
+    assert "billing" not in model.groups
+    assert "billing" in change.groups
+
+
+def test_a_group_outlives_its_last_offset():
+    model = ClusterModel()
+    now_ms = samples.running(model).now_ms
+    key = lv.GroupOffsetKey("idle", "orders", 0)
+    offset = lv.GroupOffsetLevel(offset=42, leader_epoch=0, metadata="", commit_ms=0, coordinator_epoch=0)
+    model.apply([], {lv.GroupKey("idle"): group_level(1, "Empty"), key: offset}, 0, now_ms)
+    model.apply([], {key: None}, 0, now_ms)
+    assert "idle" in model.groups
+
+
 def group_level(coordinator_id: int, state: str, *client_ids: str) -> lv.GroupLevel:
     members = tuple(
         lv.GroupMemberLevel(member_id=f"{client_id}-6f1c", instance_id=None, client_id=client_id, client_host="127.0.0.1", assignment=())

@@ -195,6 +195,10 @@ class Groups:
                 if not place.member_id:
                     del group.partitions[tp]
                     change.parts.add(Part.GROUPS)
+            if group.coordinator_id < 0 and not group.partitions:
+                # The group was known only by its offsets. A share coordinator's report can arrive after the group has been deleted.
+                self._colors.release(self.groups.pop(group_id))
+                change.touch_group(group_id)
             return
         if place is None:
             place = group.partitions[tp] = GroupPartition(tp.topic, tp.partition)

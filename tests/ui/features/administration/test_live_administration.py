@@ -278,7 +278,11 @@ def test_a_share_group_is_reset_like_another_and_its_deletion_is_final(live: Liv
     live.trigger("groups.delete")
     deletion = dialog(live, ConfirmDialog)
     assert deletion.undo() is None
+    failures = []
+    live.context.gateway.finished.connect(lambda result: failures.append(result.failure))
     deletion.submit()
+    settle(live)
+    assert not any(failures)
     live.wait(lambda: "cooks" not in live.context.cluster.groups)
 
 
