@@ -59,8 +59,14 @@ def says(page: TopicPage, words: str) -> bool:
     return words in " ".join([*texts_of(page.view), *(target.description for target in page.view.drawing.targets)])
 
 
+def disabled_entries(page: TopicPage, button: str) -> list[str]:
+    (target,) = (target for target in page.view.drawing.targets if target.description == button)
+    return [entry.label for entry in target.action.subject.choices if not entry.is_enabled]
+
+
 def press(live: LiveWindow, page: TopicPage, button: str, *choices: str) -> None:
-    live.wait(lambda: button in buttons_of(page))
+    # The menu shows the state in the last drawing, which can be a frame behind the model.
+    live.wait(lambda: button in buttons_of(page) and not (choices and choices[0] in disabled_entries(page, button)))
     click_on(page.view, button)
     if choices:
         choose(page, *choices)
