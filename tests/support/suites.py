@@ -109,8 +109,12 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
             item.add_marker("integration")
 
 
+def may_use_clusters(item: pytest.Item) -> bool:
+    return any(item.get_closest_marker(suite) for suite in SUITES)
+
+
 def _checked(item: pytest.Item) -> Generator[None, object, object]:
-    if any(item.get_closest_marker(suite) for suite in SUITES):
+    if may_use_clusters(item):
         return (yield)
     attempts: list[str] = []
     item.config.stash[_ATTEMPTS] = attempts

@@ -28,6 +28,7 @@ from kafkalab.lab.baseline import Baseline, restore
 from kafkalab.lab.nodes.node_supervisor import RunState
 from kafkalab.lab.reset import ClusterReset
 from tests.support.leaks import has_passed
+from tests.support.suites import may_use_clusters
 from tests.support.waiting import LOOK_S
 
 SETTLE_WAIT_S: Final = 20.0
@@ -111,14 +112,15 @@ class ClusterChanges:
         return remaining
 
 
-def _running() -> list[LocalCluster]:
-    return [lab for lab in list(_started) if not lab._closed]
+def _shared_with(item: pytest.Item) -> list[LocalCluster]:
+    """Return the running clusters that a test could change. Reading their state can wait, which the other tests must not do."""
+    return [lab for lab in list(_started) if not lab._closed] if may_use_clusters(item) else []
 
 
 @pytest.fixture
-def restored_clusters() -> Iterator[None]:
+def restored_clusters(request: pytest.FixtureRequest) -> Iterator[None]:
     """After the test, restore the shared clusters' rules, clocks, capture, broker configs, quotas, ACLs and credentials."""
-    saved = [(lab, _metadata(lab), _capture(lab)) for lab in _running()]
+    saved = [(lab, _metadata(lab), _capture(lab)) for lab in _shared_with(request.node)]
     yield
     for lab, before, (capture_mb, of_nodes) in saved:
         lab.clear_rules()
@@ -134,7 +136,7 @@ def restored_clusters() -> Iterator[None]:
 @pytest.fixture(autouse=True)
 def _shared_clusters_are_unchanged(request: pytest.FixtureRequest) -> Iterator[None]:
     allows_sessions = request.node.get_closest_marker("leaves_sessions") is not None
-    watched = [ClusterChanges(lab, allows_sessions=allows_sessions) for lab in _running()]
+    watched = [ClusterChanges(lab, allows_sessions=allows_sessions) for lab in _shared_with(request.node)]
     yield
     if has_passed(request.node):
         remaining = [change for changes in watched for change in changes.wait_for_end(SETTLE_WAIT_S)]

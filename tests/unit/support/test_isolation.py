@@ -40,6 +40,7 @@ def test_a_connection_a_thread_and_a_process_leak_until_they_end():
     assert leaks.wait_for_end(WAIT_S) == []
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(sys.platform != "linux", reason="native threads are listed only on Linux")
 def test_a_librdkafka_client_leaks_until_it_is_closed():
     leaks = Leaks()
