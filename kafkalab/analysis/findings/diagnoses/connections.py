@@ -208,6 +208,7 @@ class LeakedConnections(ClientDiagnosis):
     advice = translatable("Close clients that are no longer needed, or create one client and reuse it.")
     lasts_ms = 0
     apis = (OPENED,)
+    rests_on_timing = True
     IDLE_MS: Final = 10_000
     BUSY_SHARE_MAX: Final = 0.1
     HINT_FROM: Final = 20

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.analysis.findings.diagnoses.connections import MetadataStorm, ReconnectStorm
+from kafkalab.analysis.findings.diagnoses.connections import LeakedConnections, MetadataStorm, ReconnectStorm
 from kafkalab.analysis.findings.diagnoses.latency import SlowSend
 from kafkalab.analysis.findings.diagnoses.overhead import BusyFetching, ClientPerTask, WaitsForEachRecord
 from kafkalab.analysis.findings.diagnoses.producers import ProducerPerRecord, TinyBatches
@@ -12,6 +12,7 @@ from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.ring import ClosingCause
+from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from tests.support.clients.wire import fetch, produce
 from tests.unit.analysis.findings.scene import Scene
 from tests.unit.analysis.findings.test_rejections import look_up
@@ -136,3 +137,20 @@ def test_a_count_that_includes_requests_outside_the_sample_is_marked(weight, wor
     scene.send(*(look_up() for _ in range(100 // weight)), weight=weight)
     (finding,) = scene.findings
     assert f"broker 1{words}" in finding.text
+
+
+def test_idle_connections_are_judged_only_after_an_overload():
+    scene = Scene(LeakedConnections)
+    scene.event(StarvationBegan, wait_ms=2_000)
+    for number in range(LeakedConnections.HINT_FROM):
+        row = row_of(produce("orders", b"1"), produced("orders", 0))
+        row.origin = row.origin._replace(connection=row.connection._replace(id=number))
+        scene.send(row)
+        opening = Seen(row)
+        opening.at_ms = scene.cluster.now_ms
+        scene.diagnoses[0].on_request(opening)
+    scene.wait(11)
+    assert scene.severities == []
+    scene.event(StarvationEnded, wait_ms=2_000)
+    scene.wait(1)
+    assert scene.severities == ["hint"]
