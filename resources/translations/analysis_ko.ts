@@ -259,6 +259,10 @@
       <translation>그룹에 참여하지 않고 읽던 {topic}을(를) 더 이상 가져오지 않습니다.</translation>
     </message>
     <message>
+      <source>KafkaLab has not found its process, which may connect again.</source>
+      <translation>KafkaLab이 프로세스를 찾지 못했으며, 그 프로세스가 다시 연결할 수도 있습니다.</translation>
+    </message>
+    <message>
       <source>It exited with status {status}</source>
       <translation>종료 상태 {status}(으)로 종료되었습니다</translation>
     </message>

@@ -102,7 +102,7 @@ class KnownApplications:
 
         A connection is unidentified if its lookup is late or has failed, or if the client closed it first.
         """
-        if not all(each.pid is None and (is_unresolved(each.id) or each.apis <= SETUP_APIS) for each in application.instances):
+        if not all(each.may_be_stray for each in application.instances):
             return False
         stray = application.latest
         clients = (client for other in self.by_name.values() for client in other.clients() if client.instance.pid is not None)

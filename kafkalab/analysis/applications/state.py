@@ -21,7 +21,7 @@ from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.applications import ConsumerProtocol, Milestone, Status
 from kafkalab.engine.telemetry.findings import RequestId
-from kafkalab.engine.telemetry.identity import is_built_in
+from kafkalab.engine.telemetry.identity import is_built_in, is_unresolved
 from kafkalab.engine.telemetry.ledger import FetchMatch
 
 K = TypeVar("K")
@@ -204,6 +204,11 @@ class Instance:
         if self.ended_ms is None or self.has_exited or self.pid is None:
             return self.ended_ms is None
         return not any(client.connection is not None and is_built_in(client.connection.software_name) for client in self.clients.values())
+
+    @property
+    def may_be_stray(self) -> bool:
+        """Whether this may be just one connection of a process, such as a bootstrap connection that closed before its lookup."""
+        return self.pid is None and (is_unresolved(self.id) or self.apis <= SETUP_APIS)
 
     def reach(self, milestone: Milestone) -> None:
         if milestone not in self.milestones:

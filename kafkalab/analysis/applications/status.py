@@ -9,7 +9,7 @@ from kafkalab.analysis.applications.consumers import REBALANCING, offline_reason
 from kafkalab.analysis.applications.faults import AT_WORK_WITHIN_MS, Faults
 from kafkalab.analysis.applications.identities import CANNOT_TELL_APART, may_be_several_programs
 from kafkalab.analysis.applications.progress import Role
-from kafkalab.analysis.applications.state import Application, Consumer, Reading, Stoppage, Verdict
+from kafkalab.analysis.applications.state import Application, Consumer, Instance, Reading, Stoppage, Verdict
 from kafkalab.analysis.applications.wording import format_duration
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.applications import Status
@@ -21,7 +21,7 @@ BY_URGENCY: Final[tuple[Status, ...]] = ("failing", "stopped", "stuck", "waiting
 
 def judge(application: Application, groups: Mapping[str, GroupLevel], faults: Faults, now_ms: float) -> Verdict:
     if not application.is_alive:
-        return Verdict("exited", _exit_reason(application))
+        return _exited(application)
     problems = _problems(application, groups, faults, now_ms)
     verdict = min(problems, key=lambda each: (BY_URGENCY.index(each.status), not each.is_certain), default=None) or _ok(application)
     if faults.is_overloaded and verdict.status != "failing" and not (verdict.status == "stuck" and verdict.is_certain):
@@ -184,8 +184,15 @@ def _readings_with(consumers: Sequence[Consumer], role: Role) -> Iterator[Readin
                 yield reading
 
 
-def _exit_reason(application: Application) -> str:
+def _exited(application: Application) -> Verdict:
     instance = max(application.instances, key=lambda instance: instance.last_ms)
+    verdict = Verdict("exited", _exit_reason(application, instance))
+    if instance.may_be_stray and not instance.has_exited:
+        return _doubted(verdict, translatable("KafkaLab has not found its process, which may connect again."))
+    return verdict
+
+
+def _exit_reason(application: Application, instance: Instance) -> str:
     if instance.exit_status is not None:
         ending = translatable("It exited with status {status}").format(status=instance.exit_status)
     else:

@@ -5,9 +5,11 @@ import pytest
 from kafkalab.analysis.applications.lifecycle import APPLICATIONS_MAX, ENDED_INSTANCES_MAX
 from kafkalab.analysis.applications.tracker import ApplicationTracker
 from kafkalab.analysis.findings.sampling import Seen
+from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ledger_reports import Given, LogPlace, NodeReport
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel
+from kafkalab.engine.telemetry.ring import ClosingCause
 from kafkalab.engine.telemetry.view import LevelView
 from tests.support.clients.wire import METADATA, produce
 from tests.unit.analysis.requests.rows import row_of
@@ -145,6 +147,39 @@ def test_an_open_connection_with_the_client_id_of_a_known_process(tracker, reque
     for now_ms, is_listed in ((0, is_listed_at_once), (5_000, is_listed_later)):
         tracker.settle(now_ms)
         assert ("rdkafka" in tracker.summaries) == is_listed
+
+
+def connect_and_close(tracker, request, instance):
+    send(tracker, request, "billing", instance, connection_id=1)
+    row = row_of(METADATA, client_id="rdkafka")
+    row.api_key = CLOSED
+    connection = row.connection._replace(id=1, application="billing", instance=instance)
+    row.origin = row.origin._replace(cause=ClosingCause.CLIENT, connection=connection)
+    tracker.take_row(Seen(row), is_open=False)
+
+
+@pytest.mark.parametrize(
+    ("request_", "instance", "is_certain"),
+    [
+        pytest.param(METADATA, "localhost", False, id="closed before the lookup"),
+        pytest.param(produce("orders", b"x"), "localhost:5000", False, id="overdue"),
+        pytest.param(METADATA, "127.0.0.1", False, id="only a bootstrap connection"),
+        pytest.param(produce("orders", b"x"), "127.0.0.1", True, id="behind a proxy"),
+    ],
+)
+def test_closing_what_may_be_one_connection_of_a_process_is_no_certain_exit(tracker, request_, instance, is_certain):
+    connect_and_close(tracker, request_, instance)
+    tracker.settle(5_000)
+    summary = tracker.summaries["billing"]
+    assert summary.status == "exited"
+    assert summary.is_certain == is_certain
+
+
+def test_the_exit_of_an_unidentified_client_is_certain_once_its_command_has_ended(tracker):
+    connect_and_close(tracker, METADATA, "localhost")
+    tracker.mark_exited()
+    tracker.settle(5_000)
+    assert tracker.summaries["billing"].is_certain
 
 
 def test_an_unresolved_instance_ends_when_its_connection_is_identified(tracker):
