@@ -31,7 +31,7 @@ from kafkalab.tools.table import tool_of_program
 
 ROOT: Final = Path(__file__).parents[2]
 PAGES: Final = (ROOT / "README.md", *sorted((ROOT / "resources" / "manual").glob("*.md")))
-NOT_RUN: Final = {"debug-a-spring-boot-application.md": "It needs a Spring Boot application that has been stuck for ten seconds."}
+NOT_RUN: Final = {"debug-a-spring-boot-application.md": "It needs Java, so tests/conformance/status/test_spring_guide.py runs it."}
 FAILING: Final = re.compile(r"billing\.py|log\.retention\.hours")
 """The commands that are meant to exit with status 1."""
 TIMEOUT_S: Final = 120

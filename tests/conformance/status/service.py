@@ -34,11 +34,11 @@ from tests.conformance.status.habits import habits_of
 class Service(ABC):
     writes_invoices = True
 
-    def __init__(self, lab: Lab, library: str, mode: str) -> None:
+    def __init__(self, lab: Lab, library: str, mode: str, name: str = "") -> None:
         self._lab = lab
         self.library, self.mode = library, mode
         self.habits = habits_of(library)
-        self.name = f"{library}-{mode}"
+        self.name = name or f"{library}-{mode}"
         self.orders, self.invoices = f"{self.name}-orders", f"{self.name}-invoices"
 
     @property
@@ -86,8 +86,8 @@ class Service(ABC):
 class Program(Service):
     """Each instance is a process."""
 
-    def __init__(self, lab: Lab, library: str, mode: str, parent: Path, *, proxy: str = "") -> None:
-        super().__init__(lab, library, mode)
+    def __init__(self, lab: Lab, library: str, mode: str, parent: Path, *, proxy: str = "", name: str = "") -> None:
+        super().__init__(lab, library, mode, name)
         self._pids: set[str] = set()
         self._servers = proxy or lab.bootstrap_servers
         self.instances: list[subprocess.Popen[bytes]] = []
