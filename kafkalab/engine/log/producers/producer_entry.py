@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections import deque
+import struct
 from typing import Final, NamedTuple
 
 from kafkalab.engine.record.batch import NO_SEQUENCE
 
 BATCHES_KEPT: Final = 5
 NO_EPOCH: Final = -1
+
+_BATCH: Final = struct.Struct("iiqqq")
+"""The fields of :class:`BatchMetadata`."""
 
 
 class BatchMetadata(NamedTuple):
@@ -22,18 +25,40 @@ class BatchMetadata(NamedTuple):
 
 
 class ProducerEntry:
-    """The state of one producer id on one partition."""
+    """The state of one producer id on one partition.
 
-    __slots__ = ("batches", "coordinator_epoch", "epoch", "last_timestamp", "producer_id", "transaction_first_offset")
+    Every replica keeps an entry for a day after the producer's last write, so the batches are packed to keep it small.
+    """
+
+    __slots__ = ("_batches", "coordinator_epoch", "epoch", "last_sequence", "last_timestamp", "producer_id", "transaction_first_offset")
 
     def __init__(self, producer_id: int, epoch: int) -> None:
         self.producer_id = producer_id
-        self.epoch = epoch
-        self.batches: deque[BatchMetadata] = deque(maxlen=BATCHES_KEPT)
         self.coordinator_epoch = -1
         self.transaction_first_offset = -1
         self.last_timestamp = -1
+        self.begin_epoch(epoch)
+
+    def begin_epoch(self, epoch: int) -> None:
+        """Set the epoch, and drop the batches of the previous epoch."""
+        self.epoch = epoch
+        self.last_sequence = NO_SEQUENCE
+        self._batches = b""
 
     @property
-    def last_sequence(self) -> int:
-        return self.batches[-1].last_sequence if self.batches else NO_SEQUENCE
+    def batches(self) -> list[BatchMetadata]:
+        """The most recent batches, oldest first."""
+        return [BatchMetadata(*fields) for fields in _BATCH.iter_unpack(self._batches)]
+
+    def add_batch(self, batch: BatchMetadata) -> None:
+        """Add a batch, and drop the oldest if there are more than ``BATCHES_KEPT``."""
+        batches = self._batches + _BATCH.pack(*batch)
+        self._batches = batches[-BATCHES_KEPT * _BATCH.size :]
+        self.last_sequence = batch.last_sequence
+
+    def find_batch(self, first_sequence: int, last_sequence: int) -> BatchMetadata | None:
+        """Return the recent batch with these sequence numbers."""
+        for first, last, first_offset, last_offset, timestamp in _BATCH.iter_unpack(self._batches):
+            if first == first_sequence and last == last_sequence:
+                return BatchMetadata(first, last, first_offset, last_offset, timestamp)
+        return None

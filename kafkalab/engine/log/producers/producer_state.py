@@ -97,10 +97,8 @@ class ProducerState:
             return None
         first_sequence = header.base_sequence
         if header.producer_epoch == entry.epoch:
-            last_sequence = header.last_sequence
-            for batch in entry.batches:
-                if batch.first_sequence == first_sequence and batch.last_sequence == last_sequence:
-                    return batch
+            if (original := entry.find_batch(first_sequence, header.last_sequence)) is not None:
+                return original
             if is_transactional and entry.transaction_first_offset < 0:
                 self._check_transaction_start(header, entry, where)
             if entry.epoch == NO_EPOCH:
@@ -181,8 +179,7 @@ class ProducerState:
         if entry is None:
             entry = self.entries[header.producer_id] = ProducerEntry(header.producer_id, header.producer_epoch)
         elif entry.epoch != header.producer_epoch:
-            entry.epoch = header.producer_epoch
-            entry.batches.clear()
+            entry.begin_epoch(header.producer_epoch)
         entry.last_timestamp = header.max_timestamp
         if header.attributes & CONTROL_BIT:
             verification = self._verifications.get(header.producer_id)
@@ -198,7 +195,7 @@ class ProducerState:
                 entry.transaction_first_offset = -1
             return
         last_offset = first_offset + header.last_offset_delta
-        entry.batches.append(BatchMetadata(header.base_sequence, header.last_sequence, first_offset, last_offset, header.max_timestamp))
+        entry.add_batch(BatchMetadata(header.base_sequence, header.last_sequence, first_offset, last_offset, header.max_timestamp))
         if header.attributes & TRANSACTIONAL_BIT:
             self._verifications.pop(header.producer_id, None)
             if entry.transaction_first_offset < 0:
@@ -252,7 +249,8 @@ class ProducerState:
         """Serialize the state in the snapshot file format."""
         parts = [_SNAPSHOT_COUNT.pack(len(self.entries))]
         for entry in self.entries.values():
-            last = entry.batches[-1] if entry.batches else None
+            batches = entry.batches
+            last = batches[-1] if batches else None
             parts.append(
                 _SNAPSHOT_ENTRY.pack(
                     entry.producer_id,
@@ -301,7 +299,7 @@ class ProducerState:
             # this, because transactional offset commits do not have one.
             if last_offset >= 0:
                 first_sequence = (last_sequence - delta) & SEQUENCE_MAX
-                entry.batches.append(BatchMetadata(first_sequence, last_sequence, last_offset - delta, last_offset, timestamp))
+                entry.add_batch(BatchMetadata(first_sequence, last_sequence, last_offset - delta, last_offset, timestamp))
             self.entries[producer_id] = entry
         self._open = {
             entry.transaction_first_offset: entry.producer_id
