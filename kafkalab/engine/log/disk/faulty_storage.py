@@ -210,7 +210,7 @@ class FaultyStorage(FileStorage):
         self.faults.check_change(path)
         super().remove_tree(path)
         prefix = f"{path}{os.sep}"
-        known = (*self._synced, *chain(*self._new_names.values()), *self._replaced)
+        known = (*self._synced, *self._new_names, *chain(*self._new_names.values()), *self._replaced)
         for name in [name for name in known if f"{name}{os.sep}".startswith(prefix)]:
             self._forget(name)
 
@@ -314,6 +314,7 @@ class FaultyStorage(FileStorage):
         self._synced.pop(name, None)
         if names := self._new_names.get(os.path.dirname(name)):
             names.discard(name)
+        self._new_names.pop(name, None)
         self._replaced.pop(name, None)
 
     def lose_unsynced(self, torn_tail_bytes: int = 0) -> None:
