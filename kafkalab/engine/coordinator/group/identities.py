@@ -31,6 +31,10 @@ class MemberIdentities:
             self._identities.popitem(last=False)
         return identity != previous
 
+    def remove(self, group_id: str, member_id: str) -> None:
+        """Drop the identity of a member that is gone."""
+        self._identities.pop(hash((group_id, member_id)), None)
+
     def of(self, group_id: str, member_id: str) -> ClientIdentity:
         """Return a member's client identity. The identity is empty if the member has not contacted this coordinator yet."""
         return self._identities.get(hash((group_id, member_id)), UNIDENTIFIED)

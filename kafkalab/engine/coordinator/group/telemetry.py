@@ -126,6 +126,10 @@ class GroupTelemetry:
         is_delayed: bool = False,
     ) -> None:
         """Report rebalance progress for any type of group."""
+        steps = tuple(step._replace(**self.identities.of(group_id, step.member_id).source._asdict()) for step in members)
+        for step in steps:
+            if step.phase == "gone":
+                self.identities.remove(group_id, step.member_id)
         self._sink.emit(
             RebalanceStepped(
                 at_ms=float(self._clock.wall_ms()),
@@ -133,7 +137,7 @@ class GroupTelemetry:
                 group_id=group_id,
                 coordinator_epoch=self._context.leader_epoch,
                 generation=generation,
-                members=tuple(step._replace(**self.identities.of(group_id, step.member_id).source._asdict()) for step in members),
+                members=steps,
                 cause=cause,
                 removal=removal,
                 is_settled=is_settled,
