@@ -24,7 +24,7 @@ from kafkalab.analysis.recording.file import (
 from kafkalab.analysis.recording.recording import SIZE_MB, UNPACKED_BYTES_KEPT_MAX
 from kafkalab.analysis.recording.requests import REQUESTS_BYTES, StoredRequests, fair_share, rows_in, still_waiting, stored_in
 from kafkalab.engine.common.whole_file import whole_file
-from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, TOPIC_NAMES_KEPT_MAX, ConnectionMatch, Cursor, RequestRing
+from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, ConnectionMatch, Cursor, RequestRing, add_topic_name
 
 BURST_BYTES: Final = 4_000_000
 BYTES_PER_MS: Final = 128
@@ -161,11 +161,11 @@ class GrowingFile:
                 elif block.kind == BlockKind.REQUESTS and self._requests_bytes > requests_kept:
                     self._requests_bytes -= block.unpacked_bytes
                     stored = stored_in(block)
-                    topic_names.update(stored.topic_names)
+                    for topic_id, name in stored.topic_names.items():
+                        add_topic_name(topic_names, topic_id, name)
                     matches += stored.matches
                     left_out += stored.left_out + sum(chunk.row_count for chunk in stored.chunks)
                 elif block.is_history or block.kind == BlockKind.REQUESTS:
                     write_block(shorter, block)
         self._file = self._opened()
-        newest_names = dict(list(topic_names.items())[-TOPIC_NAMES_KEPT_MAX:])
-        self._write_requests(StoredRequests((), newest_names, left_out, matches[-MATCHES_KEPT_MAX:]))
+        self._write_requests(StoredRequests((), topic_names, left_out, matches[-MATCHES_KEPT_MAX:]))

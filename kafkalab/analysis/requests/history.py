@@ -14,7 +14,7 @@ from kafkalab.analysis.requests.retries import RetryFinder
 from kafkalab.analysis.requests.row import Row, RowOrigin
 from kafkalab.engine.capture.packing import CLOSED, unpack
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.ring import Cursor, Delivery, RingUpdate, RowChunk
+from kafkalab.engine.telemetry.ring import Cursor, Delivery, RingUpdate, RowChunk, add_topic_name
 
 _ARRIVAL: Final = attrgetter("arrived_ms")
 ORDER: Final = attrgetter("arrived_ms", "number")
@@ -77,7 +77,8 @@ class RequestHistory:
         has_dropped = len(self.rows) < count
         self.cursor, self._floors, self.has_nodes = update.cursor, update.floors, update.has_nodes
         self.dropped, self.size_bytes, self.capacity_bytes = update.dropped, update.size_bytes, update.capacity_bytes
-        self._topic_names.update(update.topic_names)
+        for topic_id, name in update.topic_names.items():
+            add_topic_name(self._topic_names, topic_id, name)
         now_ms = time.monotonic() * 1000
         self.unfinished = self._rows_of([(0, 0, chunk._replace(ended_ms=now_ms)) for chunk in update.unfinished], update.since_ms)
         finished = self._rows_of(update.finished, update.since_ms)

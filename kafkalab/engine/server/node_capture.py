@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import time
 import uuid
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any, Final, Protocol
 
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.metadata.delta import MetadataDelta
-from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.metadata.image import MetadataImage, TopicImage
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.server.tap import Tap
 from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -25,6 +25,8 @@ small change could put request timestamps out of order.
 """
 READING_S_MAX: Final = 0.001
 READINGS_MAX: Final = 5
+NAMES_REPEATED_AFTER: Final = 1_000
+"""After this many new topics, all existing topics are reported again, so that short-lived topics do not push their names out."""
 
 
 def _wall_offset_ms() -> float:
@@ -79,6 +81,7 @@ class NodeCapture:
         self._connections = connections
         self._changed: list[RowSource] = []
         self._new_topics: dict[uuid.UUID, str] = {}
+        self._created_count = 0
         self._timer: Timer | None = None
         self._wall_offset_ms = 0.0
         self._is_stopped = False
@@ -105,9 +108,15 @@ class NodeCapture:
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Record the names of new topics, because captured requests may refer to a topic after it is deleted."""
-        if self.settings.of_clients and delta.created_topics:
-            self._new_topics.update((topic_id, topic.name) for topic_id, topic in delta.created_topics.items())
-            self._arm()
+        if not (self.settings.of_clients and delta.created_topics):
+            return
+        topics: Mapping[uuid.UUID, TopicImage] = delta.created_topics
+        self._created_count += len(topics)
+        if self._created_count >= NAMES_REPEATED_AFTER:
+            self._created_count = 0
+            topics = image.topics_by_id
+        self._new_topics.update((topic_id, topic.name) for topic_id, topic in topics.items())
+        self._arm()
 
     def changed(self, tap: RowSource) -> None:
         """Include this connection's newly captured requests in the next telemetry batch."""

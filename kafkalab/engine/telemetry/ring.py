@@ -16,7 +16,7 @@ from collections import deque
 from collections.abc import Iterable, Mapping, Sequence
 from enum import StrEnum
 from itertools import islice, takewhile
-from typing import ClassVar, Final, NamedTuple
+from typing import ClassVar, Final, NamedTuple, TypeVar
 from weakref import WeakSet
 
 from kafkalab.engine.telemetry.ledger import FetchMatch
@@ -32,7 +32,8 @@ CLIENT_SLOTS: Final = 32
 Without this limit, an application that keeps generating new client ids would fill the buffer with small queues.
 """
 CLIENT_IDS_KEPT_MAX: Final = 1_024
-TOPIC_NAMES_KEPT_MAX: Final = 50_000
+TOPIC_NAMES_KEPT_MAX: Final = 10_000
+"""The names that were reported longest ago are dropped first. Nodes report the existing topics again before that happens."""
 MATCHES_KEPT_MAX: Final = 4_096
 IDLE_WEIGHT: Final = 8
 """The eviction weight for empty fetches and routine heartbeats. It makes the capture buffer drop them sooner than other requests.
@@ -52,6 +53,8 @@ For all other capture entries, the kind is an API key, ``TROUBLE_KIND`` or ``CON
 """
 TROUBLE_KIND: Final = -2
 CONNECTION_KIND: Final = -3
+
+_Name = TypeVar("_Name")
 
 
 class Delivery(StrEnum):
@@ -159,6 +162,14 @@ def size_of(chunks: Iterable[RowChunk]) -> int:
     return sum(len(chunk.packed) + CHUNK_OVERHEAD_BYTES for chunk in chunks)
 
 
+def add_topic_name(names: dict[uuid.UUID, _Name], topic_id: uuid.UUID, name: _Name) -> None:
+    """Make a topic the newest entry in a table of names, and drop the oldest entry if the table is full."""
+    names.pop(topic_id, None)
+    names[topic_id] = name
+    if len(names) > TOPIC_NAMES_KEPT_MAX:
+        del names[next(iter(names))]
+
+
 class RequestRing:
     """A thread-safe ring buffer of captured requests. It is disabled until configured."""
 
@@ -204,11 +215,8 @@ class RequestRing:
         """Add a batch of captured requests from a node."""
         with self._lock:
             for topic_id, name in batch.topic_names.items():
-                if topic_id not in self._topic_names:
-                    self._sequence += 1
-                    self._topic_names[topic_id] = (self._sequence, name)
-            for topic_id in list(islice(self._topic_names, max(0, len(self._topic_names) - TOPIC_NAMES_KEPT_MAX))):
-                del self._topic_names[topic_id]
+                self._sequence += 1
+                add_topic_name(self._topic_names, topic_id, (self._sequence, name))
             for connection_id, chunks in batch.unfinished.items():
                 self._size_bytes += size_of(chunks) - size_of(self._unfinished.pop((batch.node_id, connection_id), ()))
                 if chunks:
