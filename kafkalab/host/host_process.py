@@ -13,6 +13,7 @@ import threading
 from functools import partial
 from typing import Any, Final
 
+from kafkalab.engine.server.memory import share_arenas
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lab.host_facts import HostFacts
@@ -52,6 +53,7 @@ class HostProcess:
         :raises HostError: if the options are invalid.
         :raises ConfigError: if a config is unknown or has an invalid value.
         """
+        share_arenas()
         host = self._host = ClusterHost(options, has_own_process=True, has_window=True, on_command=self._after_call)
         host.capture()
         self._link.report(host.hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S, status=self._workload_status)

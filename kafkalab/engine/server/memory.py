@@ -19,17 +19,27 @@ KEPT_BYTES_MAX: Final = 4 * 1024 * 1024
 
 With a lower limit, allocating a typical record batch would require a system call.
 """
+ARENAS_MAX: Final = 2
+"""Python threads take turns anyway, so they gain nothing from glibc's default of eight arenas per core."""
 
 # The mallopt parameter numbers from malloc.h.
 _M_TRIM_THRESHOLD: Final = -1
 _M_MMAP_THRESHOLD: Final = -3
+_M_ARENA_MAX: Final = -8
 
 
 @cache
 def limit_retained_memory() -> bool:
     """Set the process-wide malloc thresholds. Return False if the C library is not glibc."""
-    mallopt = getattr(ctypes.CDLL(None), "mallopt", None) if sys.platform == "linux" else None
-    if mallopt is None:
-        return False
     # Setting the malloc thresholds explicitly stops glibc from adjusting them dynamically.
-    return bool(mallopt(_M_MMAP_THRESHOLD, KEPT_BYTES_MAX) and mallopt(_M_TRIM_THRESHOLD, KEPT_BYTES_MAX))
+    return _set_option(_M_MMAP_THRESHOLD, KEPT_BYTES_MAX) and _set_option(_M_TRIM_THRESHOLD, KEPT_BYTES_MAX)
+
+
+def share_arenas() -> None:
+    """Let all new threads share a few arenas, so that one thread can reuse what another has freed. Only for KafkaLab's own processes."""
+    _set_option(_M_ARENA_MAX, ARENAS_MAX)
+
+
+def _set_option(option: int, value: int) -> bool:
+    mallopt = getattr(ctypes.CDLL(None), "mallopt", None) if sys.platform == "linux" else None
+    return mallopt is not None and bool(mallopt(option, value))

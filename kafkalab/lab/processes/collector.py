@@ -8,14 +8,18 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Final
 
-THRESHOLDS: Final = (20_000, 20, 100)
-"""The garbage collection thresholds to pass to :func:`gc.set_threshold`, one per generation."""
+THRESHOLDS: Final = (20_000, 5, 5)
+"""The garbage collection thresholds to pass to :func:`gc.set_threshold`, one per generation.
+
+Deleted logs and closed connections are cyclic garbage that has often reached the oldest generation. With these thresholds, a full
+collection is considered after about 700,000 new objects.
+"""
 
 
 def collect_rarely() -> None:
     """Freeze all existing objects, and run the garbage collector less often than by default.
 
-    A node's objects are either long-lived (metadata, logs) or freed by reference counting, and cycles are rare. With the default
+    A node's objects are either long-lived (metadata, logs) or, for the most part, freed by reference counting. With the default
     thresholds, garbage collection took a seventh of the startup time for 1,000 partitions on three brokers, with pauses of up to 0.09 s.
     """
     gc.freeze()
