@@ -97,6 +97,8 @@ class RecordCounter:
                 _on_offset(client, fact)
                 if fact.is_commit:
                     note_work(client.instance, "commit", fact.group, fact.connection[0], (fact.at_ms, fact.at_ms), self._faults)
+        if deleted := {topic_id for report in reports for topic_id in report.deleted_topics}:
+            self._logs = {place: log for place, log in self._logs.items() if place.topic_id not in deleted}
         if any(report.has_gap for report in reports):
             running = (application for application in self._applications.values() if application.is_running)
             for application in running:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, deque
+from collections.abc import Set
 from itertools import islice
 from typing import Final, NamedTuple
 
@@ -40,6 +41,11 @@ class Deliveries:
     def clear(self) -> None:
         self._kept.clear()
         self._sizes.clear()
+
+    def keep_only(self, applications: Set[str]) -> None:
+        """Drop the responses that were sent to any other application."""
+        for name in self._kept.keys() - applications:
+            del self._kept[name], self._sizes[name]
 
     def add(self, sample: Sample) -> None:
         row = sample.row

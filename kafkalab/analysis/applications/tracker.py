@@ -174,6 +174,7 @@ class ApplicationTracker:
         """Update the application summaries at the end of each analysis pass. The last summary is kept after an application exits."""
         self._known.settle(cache(is_process_alive), now_ms)
         self._summaries.keep_only(self.by_name.keys())
+        self.deliveries.keep_only(self.by_name.keys())
         self.active = [application for application in self.by_name.values() if application.is_changed or application.is_alive]
         members = self._members()
         for application in self.by_name.values():

@@ -10,7 +10,7 @@ from kafkalab.analysis.applications.identities import has_trait
 from kafkalab.analysis.applications.state import Verdict
 from kafkalab.analysis.findings.advice import adapted
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.recent import Recent
+from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable
@@ -19,7 +19,6 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, Severity
 
 EVERY_API: Final = tuple(API_SPECS)
-FINDINGS_PER_KIND_MAX: Final = 50
 PROOFS_MAX: Final = 8
 NAMES_TOLD_MAX: Final = 4
 CAUSE_LASTS_MS: Final = 30_000

@@ -89,6 +89,16 @@ class Examiner:
             self._run_guarded(diagnosis.review)
             diagnosis.expire_stale()
         self._run_guarded(self._apply_causes, now_ms)
+        if cluster.departures.is_due(now_ms):
+            self._run_guarded(self._forget_departed, now_ms)
+
+    def _forget_departed(self, now_ms: float) -> None:
+        in_use = set(self._cluster.names_in_use())
+        for diagnosis in self._diagnoses:
+            for finding in diagnosis.findings.values():
+                if not finding.is_over:
+                    in_use.update((finding.topic, finding.group, finding.subject))
+        self._cluster.departures.sweep([self._sampler, *self._diagnoses], in_use, now_ms)
 
     def _apply_causes(self, now_ms: float) -> None:
         self.applications.take_causes([cause for diagnosis in self._diagnoses for cause in diagnosis.causes()], now_ms)

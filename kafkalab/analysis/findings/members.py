@@ -47,7 +47,7 @@ class SeenMember:
 
 
 class Members(Recent[str, SeenMember]):
-    """Group members, keyed by member id. Members that have left remain until newer entries evict them."""
+    """Group members, keyed by member id. Members that have left remain for a few minutes."""
 
     def __init__(self) -> None:
         super().__init__(CLIENTS_MAX)

@@ -9,9 +9,8 @@ from kafkalab.analysis.applications.failures import writes_dead_letters
 from kafkalab.analysis.applications.state import GroupSession, Progress, Reading, Suspect, Verdict
 from kafkalab.analysis.applications.suspects import Suspects
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.diagnosis import FINDINGS_PER_KIND_MAX
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
-from kafkalab.analysis.findings.recent import Recent
+from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.findings import Finding

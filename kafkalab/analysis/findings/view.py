@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import difflib
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Hashable, Iterator, Mapping
 from typing import Final, TypeVar
 
 from kafkalab.analysis.applications.consumers import REBALANCING
@@ -13,6 +13,7 @@ from kafkalab.analysis.applications.state import Source
 from kafkalab.analysis.applications.tracker import ApplicationTracker
 from kafkalab.analysis.findings.advice import spelled
 from kafkalab.analysis.findings.clients import Client
+from kafkalab.analysis.findings.departures import Departures
 from kafkalab.analysis.findings.libraries import BASED_ON_LIBRDKAFKA, Libraries
 from kafkalab.analysis.findings.members import Members, SeenMember
 from kafkalab.analysis.findings.placements import KeyPlacements
@@ -41,6 +42,12 @@ def _store(table: dict[K, V], key: K, value: V | None) -> None:
         table.pop(key, None)
     else:
         table[key] = value
+
+
+def _names_of(connection_id: ConnectionId, connection: CapturedConnection) -> tuple[Hashable, ...]:
+    """Return the ways in which the keys of tables refer to a connection and its client."""
+    client = Client.of(connection)
+    return connection_id, (connection.node_id, connection.id), client.application, client.client_id, str(client)
 
 
 class ClusterMirror:
@@ -81,6 +88,7 @@ class ClusterMirror:
         self._member_applications: Recent[str, str] = Recent(CLIENTS_MAX)  # keyed by member id
         self._closed: Recent[ConnectionId, None] = Recent()
         self._rebalanced_ms: Recent[str, float] = Recent()
+        self.departures = Departures()
 
     # --- questions -------------------------------------------------------------------------------
 
@@ -154,6 +162,21 @@ class ClusterMirror:
         """Yield the group members whose join requests were observed."""
         return ((state, member) for state in group.members if (member := self.members.get(state.member_id)) is not None)
 
+    def names_in_use(self) -> Iterator[Hashable]:
+        """Yield the names and ids of everything that exists, and of the applications that are still listed after their exit."""
+        yield from self.topics
+        yield from self.groups
+        for topic, level in self.topics.items():
+            yield from (f"{topic}-{partition}" for partition in range(level.partitions))
+        for group in self.groups.values():
+            yield from (member.member_id for member in group.members)
+        for connection_id, connection in self.connections.items():
+            yield from _names_of(connection_id, connection)
+        for name, application in self.applications.by_name.items():
+            yield name
+            for client in application.clients():
+                yield from (client.id, str(Client(name, client.id)))
+
     # --- fed by the examiner ---------------------------------------------------------------------
 
     def take_levels(self, levels: Mapping[lv.LevelKey, lv.Level | None]) -> None:
@@ -162,9 +185,17 @@ class ClusterMirror:
         changes = LevelChanges(levels)
         for topic_key, topic in changes.of(lv.TopicKey):
             _store(self.topics, topic_key.topic, topic)
+            if topic is None:
+                self.departures.add(topic_key.topic)
+        for partition_key, partition in changes.of(lv.PartitionKey):
+            if partition is None:
+                self.departures.add(f"{partition_key.topic}-{partition_key.partition}")
         for group_key, group in changes.of(lv.GroupKey):
             _store(self.groups, group_key.group_id, group)
-            for member in () if group is None else group.members:
+            if group is None:
+                self.departures.add(group_key.group_id)
+                continue
+            for member in group.members:
                 if member.instance:
                     self._member_applications[member.member_id] = member.application
         for group_id, group in self.groups.items():
@@ -188,6 +219,7 @@ class ClusterMirror:
         self.faults.take_event(event, self.now_ms)
         if isinstance(event, RebalanceStepped):
             self.members.record_removed_members(event)
+            self.departures.add(*(step.member_id for step in event.members if step.phase == "gone"))
         elif isinstance(event, ev.HandshakeFailed):
             self.handshake_reasons[event.detail[:TEXT_KEPT_MAX]] = event.reason
 
@@ -196,6 +228,7 @@ class ClusterMirror:
         if seen.row.api_key == CLOSED:
             self.connections.pop(seen.connection, None)
             self._closed[seen.connection] = None
+            self.departures.add(*_names_of(seen.connection, connection))
         # A delayed request may finish after its connection has closed. Do not add the connection back in that case.
         elif seen.connection not in self._closed and self.connections.get(seen.connection) != connection:
             self.connections[seen.connection] = connection

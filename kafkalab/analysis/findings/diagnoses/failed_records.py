@@ -9,9 +9,9 @@ from kafkalab.analysis.applications.failures import failed_reading, holds_failur
 from kafkalab.analysis.applications.state import Application, Reading, Retry, Writing
 from kafkalab.analysis.dead_letters import DeadLetter, Origin
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.diagnosis import FINDINGS_PER_KIND_MAX, listed
+from kafkalab.analysis.findings.diagnosis import listed
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
-from kafkalab.analysis.findings.recent import Recent
+from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable

@@ -7,8 +7,8 @@ from typing import ClassVar, Final
 
 from kafkalab.analysis.applications.state import Verdict
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.diagnosis import FINDINGS_PER_KIND_MAX, ClientDiagnosis, listed, seconds
-from kafkalab.analysis.findings.recent import Recent
+from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, listed, seconds
+from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable

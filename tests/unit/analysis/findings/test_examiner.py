@@ -12,10 +12,11 @@ import pytest
 from kafkalab import HostError, Lab
 from kafkalab.analysis.findings.advice import spelled
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.diagnosis import FINDINGS_PER_KIND_MAX, PROOFS_MAX, ClientDiagnosis
+from kafkalab.analysis.findings.diagnosis import PROOFS_MAX, ClientDiagnosis
 from kafkalab.analysis.findings.examiner import Examiner
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.findings.libraries import library_of
+from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX
 from kafkalab.analysis.findings.sampling import ALL_ROWS_PER_SECOND, ROWS_AT_ONCE_MAX, ROWS_PER_SECOND, Sampler, Seen
 from kafkalab.analysis.findings.settings import SETTINGS
 from kafkalab.engine.capture.packing import CapturedConnection, pack
