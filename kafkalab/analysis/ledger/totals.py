@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
+from functools import lru_cache
 from itertools import groupby
 from operator import attrgetter
 from typing import Final, NamedTuple
@@ -25,6 +26,8 @@ UNEXPLAINED: Final = "unexplained"
 KEYLESS_IN_DOUBT: Final = "keyless_in_doubt"
 """Counts the records in doubt that have no key. A retry of such a record may have gone to another partition, where it looks new."""
 _PUBLISHED_COUNTS: Final = (*WRITE_COUNTS, "overlaps")
+ROWS_CACHED_MAX: Final = 2_048
+"""A topic that a test suite shares has up to a thousand producers, of which only one changes at a time."""
 
 
 class Writer(NamedTuple):
@@ -93,24 +96,8 @@ class TopicTotals:
 
         :param partition_count: how many of the topic's partitions are in use.
         """
-        limits: dict[Writer, list[LedgerLimit]] = {writer: [] for writer, _ in self.written}
-        untraced: set[tuple[Writer, LedgerLimit]] = {
-            (writer, "untraced_retry")
-            for writer in limits
-            if self.written[writer, UNEXPLAINED] or (partition_count > 1 and self.written[writer, KEYLESS_IN_DOUBT])
-        }
-        for writer, limit in sorted(self.limits | untraced):
-            limits.setdefault(writer, []).append(limit)
-        applications = [
-            ProducerCounts(
-                writer.client_id,
-                **{count: max(0, self.written[writer, count]) for count in _PUBLISHED_COUNTS},
-                limits=tuple(limits[writer]),
-                application=writer.application,
-            )
-            for writer in sorted(limits)
-        ]
-        producers = [_summed(client_id, list(rows)) for client_id, rows in groupby(applications, attrgetter("client_id"))]
+        applications = self._applications(partition_count)
+        producers = [_summed(client_id, tuple(rows)) for client_id, rows in groupby(applications, attrgetter("client_id"))]
         groups = [
             GroupCounts(
                 group,
@@ -123,7 +110,27 @@ class TopicTotals:
         fetches = [GroupFetches(group, tuple(ranges.values())) for group, ranges in self._fetched.items()]
         return LedgerLevel(producers=tuple(producers), groups=tuple(groups), fetches=tuple(fetches), applications=tuple(applications))
 
+    def _applications(self, partition_count: int) -> list[ProducerCounts]:
+        counts: defaultdict[Writer, list[tuple[str, int]]] = defaultdict(list)
+        limits: defaultdict[Writer, set[LedgerLimit]] = defaultdict(set)
+        for (writer, name), count in self.written.items():
+            counts[writer].append((name, count))
+            if count and (name == UNEXPLAINED or (name == KEYLESS_IN_DOUBT and partition_count > 1)):
+                limits[writer].add("untraced_retry")
+        for writer, limit in self.limits:
+            limits[writer].add(limit)
+        writers = sorted({*counts, *limits})
+        return [_row(writer, tuple(counts.get(writer, ())), frozenset(limits.get(writer, ()))) for writer in writers]
 
-def _summed(client_id: str, rows: list[ProducerCounts]) -> ProducerCounts:
+
+@lru_cache(ROWS_CACHED_MAX)
+def _row(writer: Writer, counts: tuple[tuple[str, int], ...], limits: frozenset[LedgerLimit]) -> ProducerCounts:
+    by_name = dict(counts)
+    published = {name: max(0, by_name.get(name, 0)) for name in _PUBLISHED_COUNTS}
+    return ProducerCounts(writer.client_id, **published, limits=tuple(sorted(limits)), application=writer.application)
+
+
+@lru_cache(ROWS_CACHED_MAX)
+def _summed(client_id: str, rows: tuple[ProducerCounts, ...]) -> ProducerCounts:
     counts = {count: sum(getattr(row, count) for row in rows) for count in _PUBLISHED_COUNTS}
     return ProducerCounts(client_id, **counts, limits=tuple(sorted({limit for row in rows for limit in row.limits})), application="")
