@@ -486,6 +486,10 @@ class ClusterModel:
         change.parts.add(Part.HEALTH)
         return change
 
+    def limit_timeline(self, span_ms: float) -> None:
+        """Set how long timeline rows are kept."""
+        self._timeline.span_ms = span_ms
+
     def apply(self, events: Iterable[ev.Event], levels: Mapping[lv.LevelKey, lv.Level | None], dropped: int, now_ms: float) -> ChangeSet:
         """Apply a batch of telemetry that was collected at wall-clock time ``now_ms``, and return the resulting changes."""
         if not self.now_ms:
@@ -520,6 +524,7 @@ class ClusterModel:
             self.episodes.follow_states(self.problems, self.applications, now_ms)
         if Part.LEDGER in change:
             self.episodes.follow_losses(self.ledger, now_ms)
+        self._timeline.expire(now_ms)
         removed, rewritten_from, added = self._timeline.take_changes()
         if removed or added or rewritten_from >= 0:
             change.parts.add(Part.TIMELINE)
@@ -539,6 +544,8 @@ class ClusterModel:
 
     def _apply_event(self, event: ev.Event, change: ChangeSet) -> None:
         self.events.add(event)
+        if isinstance(event, ev.TopicDeleted):
+            self._drop_topic_settings(event.topic)
         handle = self._event_handlers.get(type(event))
         if handle is not None:
             handle(event, change)
@@ -653,7 +660,18 @@ class ClusterModel:
             self._group_narrator.group_state_changed(event, self._groups.state_changed(event, change), is_absence=is_absence)
 
     def _settings_changed(self, event: ev.SettingsChanged, change: ChangeSet) -> None:
-        self.settings.update(((event.kind, event.name, setting.name), setting) for setting in event.changes)
+        for setting in event.changes:
+            key = event.kind, event.name, setting.name
+            # A group's configs outlive the group, so only their own deletion ends them.
+            if event.kind == "group" and setting.value is None:
+                self.settings.pop(key, None)
+            else:
+                self.settings[key] = setting
+
+    def _drop_topic_settings(self, topic: str) -> None:
+        for kind, resource, name in list(self.settings):
+            if (kind, resource) == ("topic", topic):
+                del self.settings[kind, resource, name]
 
     def _write_failure(self, event: FailureNoted) -> None:
         self._timeline.tell(event, "✕", Tone.ERROR, Link.cluster())

@@ -13,7 +13,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
-from operator import attrgetter, itemgetter
+from operator import attrgetter, itemgetter, methodcaller
 from time import thread_time
 from typing import TYPE_CHECKING, Final
 
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 MINUTES: Final = 90
 """Long enough to return after an hour and still find its beginning."""
 SIZE_MB: Final = 200
-CHECKPOINTS_SHARE: Final = 0.25
+CHECKPOINTS_SHARE: Final = 0.125
 """The fraction of the history size limit that checkpoints may use. Beyond that, older checkpoints are thinned out, which makes seeking to
 older times slower.
 """
@@ -124,12 +124,14 @@ class ModelHistory:
         """Set the maximum age and size of the history. A recording that was opened from a file is never trimmed."""
         self._bounds = minutes, size_mb
         if self.recording is not None and not self._is_file:
+            self.edit(methodcaller("limit_timeline", minutes * 60_000))
             self.recording.set_bounds(minutes, size_mb * (1 - CHECKPOINTS_SHARE))
             self._trim()
 
     def read_from(self, recording: Recording, opens_at_ms: float) -> None:
         """Read telemetry batches from a recording file. The caller must pass the batches to :meth:`apply` in order."""
         self.recording, self._is_file = recording, True
+        self.live.events.deleted_kept_ms = math.inf
         self._opens_at_ms, self._last_event_ms = min(opens_at_ms, recording.end_ms), recording.start_ms
 
     def apply(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int, now_ms: float) -> ChangeSet:
@@ -229,6 +231,7 @@ class ModelHistory:
         if checkpoints and checkpoints[-1].at_ms < self.recording.start_ms:
             self.take_checkpoint()
         del checkpoints[: bisect_left(checkpoints, self.recording.start_ms, key=_AT)]
+        self._unpacked = [checkpoint for checkpoint in self._unpacked if checkpoint.at_ms >= self.recording.start_ms]
         del self.edits[: bisect_left(self.edits, self.start_ms, key=itemgetter(0))]
         size_bytes = sum(checkpoint.size_bytes for checkpoint in checkpoints)
         while len(checkpoints) > 2 and size_bytes > self._bounds[1] * 1e6 * CHECKPOINTS_SHARE:

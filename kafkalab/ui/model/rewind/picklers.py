@@ -51,6 +51,23 @@ class _PartlyShared:
     recent: Sequence[object] = ()
 
 
+@dataclass
+class _Live:
+    """A stand-in for a reference to the live model's timeline."""
+
+    timeline: TimelineRows
+
+
+def _timeline_with_older_rows(live: TimelineRows, state: dict[str, Any]) -> TimelineRows:
+    """Rebuild a timeline from its recent rows, and from the older rows that the live timeline still has."""
+    timeline = object.__new__(TimelineRows)
+    vars(timeline).update(state)
+    older = live.rows[: max(0, timeline.removed_total - live.removed_total)]
+    timeline.rows[:0] = older
+    timeline.removed_total -= len(older)
+    return timeline
+
+
 def _shared_object(shared: Sequence[object], index: int) -> object:
     """Resolve a shared object during unpickling. The unpickler supplies the first argument."""
     return shared[index]
@@ -78,11 +95,13 @@ class SharingPickler(pickle.Pickler):
         if kind is _PartlyShared:
             return _shared_list, (self._share(obj.settled), obj.recent)
         if kind is TimelineRows:
-            # Share the older timeline rows instead of copying them. They never change, because a late event can only affect recent rows.
+            # Leave the older rows in the live timeline. They never change, because a late event can only affect recent rows.
             rows = obj.rows
             settled = bisect_left(rows, rows[-1].at_ms - LATE_MAX_MS, key=lambda row: row.at_ms) if rows else 0
-            state = {**vars(obj), "rows": _PartlyShared(rows[:settled], rows[settled:])}
-            return object.__new__, (kind,), state
+            state = {**vars(obj), "rows": rows[settled:], "removed_total": obj.removed_total + settled}
+            return _timeline_with_older_rows, (_Live(obj), state)
+        if kind is _Live:
+            return _shared_object, (self._share(obj.timeline),)
         if kind is deque and obj and isinstance(obj[0], Event):
             return deque, (_PartlyShared(list(obj)), obj.maxlen)
         return NotImplemented

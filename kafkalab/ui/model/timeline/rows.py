@@ -6,6 +6,7 @@ add details from the cluster model. They also write the text for rows with sever
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from itertools import repeat
@@ -22,6 +23,10 @@ from kafkalab.ui.theme.formats import join_names
 
 ROWS_MAX: Final = 200_000
 ROWS_REMOVED_AT_ONCE: Final = 10_000
+ROWS_OF_ANY_AGE: Final = 1_000
+"""The latest rows stay even if they are older than the history, so that a quiet cluster keeps its timeline."""
+EXPIRED_MS_MAX: Final = 60_000.0
+"""Expired rows are removed together, once the oldest has been expired for this long."""
 JOIN_WINDOW_MS: Final = 1_000.0
 """An event can be merged into a row if it occurs within this time of the row's first event."""
 LATE_MAX_MS: Final = 60_000.0
@@ -74,6 +79,7 @@ class TimelineRows:
     def __init__(self, voice: Voice) -> None:
         self.voice: Final = voice
         self.rows: list[TimelineRow] = []
+        self.span_ms = math.inf
         self.removed_total = 0
         self._removed = 0
         self._rewritten_from = -1
@@ -104,14 +110,22 @@ class TimelineRows:
             self._remove_oldest(ROWS_REMOVED_AT_ONCE)
         return row
 
+    def expire(self, now_ms: float) -> None:
+        """Remove the rows that are older than ``span_ms``, except for the latest ``ROWS_OF_ANY_AGE``."""
+        before_ms = now_ms - self.span_ms
+        removable = len(self.rows) - ROWS_OF_ANY_AGE
+        if removable > 0 and self.rows[0].at_ms < before_ms - EXPIRED_MS_MAX:
+            # The rows are not sorted if a clock was set back, so stop at the first that stays.
+            self._remove_oldest(next((place for place in range(removable) if self.rows[place].at_ms >= before_ms), removable))
+
     def clear(self) -> None:
         """Remove all rows."""
         self._remove_oldest(len(self.rows))
-        self._joinable.clear()
 
     def _remove_oldest(self, count: int) -> None:
         del self.rows[:count]
         self.removed_total += count
+        self._joinable = {key: joined for key, joined in self._joinable.items() if joined.row.number >= self.removed_total}
         self._removed += count
 
     def _insert(self, row: TimelineRow) -> None:
