@@ -22,6 +22,22 @@ subprocess.run([sys.executable, "-c", "import sys; print('child', file=sys.stder
 print(told)
 """
 
+LONG_RUN = """
+import subprocess, sys
+from pathlib import Path
+from kafkalab.cli import log_file
+from tests.support.waiting import wait_for
+path = Path(sys.argv[1])
+log_file.CHECK_INTERVAL_S = 0.01
+log_file.redirect_lost_stderr(path)
+child = subprocess.Popen([sys.executable, "-c", "import sys; input(); print('child', file=sys.stderr)"], stdin=subprocess.PIPE)
+sys.stderr.buffer.write(b"x" * (log_file.SIZE_MAX_BYTES + 1))
+sys.stderr.flush()
+wait_for(lambda: path.stat().st_size == 0, "the rotation")
+print("own", file=sys.stderr)
+child.communicate(b"\\n")
+"""
+
 
 def run(path: Path, stderr: int) -> tuple[str, str]:
     done = subprocess.run([sys.executable, "-c", PROGRAM, str(path)], stdout=subprocess.PIPE, stderr=stderr, text=True, check=True)
@@ -40,10 +56,17 @@ def test_output_to_a_pipe_is_not_redirected(tmp_path: Path) -> None:
     assert not path.exists()
 
 
-def test_a_large_log_is_renamed(tmp_path: Path) -> None:
+def test_a_large_log_is_rotated_at_the_start(tmp_path: Path) -> None:
     path = tmp_path / "kafkalab.log"
     path.write_bytes(b"x" * (SIZE_MAX_BYTES + 1))
     run(path, subprocess.DEVNULL)
+    assert path.read_text().split() == ["own", "child"]
+    assert path.with_suffix(".old.log").stat().st_size == SIZE_MAX_BYTES + 1
+
+
+def test_the_log_is_rotated_while_the_program_and_its_child_run(tmp_path: Path) -> None:
+    path = tmp_path / "kafkalab.log"
+    subprocess.run([sys.executable, "-c", LONG_RUN, str(path)], cwd=Path(__file__).parents[3], stderr=subprocess.DEVNULL, check=True)
     assert path.read_text().split() == ["own", "child"]
     assert path.with_suffix(".old.log").stat().st_size == SIZE_MAX_BYTES + 1
 
