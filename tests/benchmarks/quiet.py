@@ -1,6 +1,6 @@
 """Measures the app's CPU usage (as a share of one core) and memory when idle, with demo traffic, and with a realistic project.
 
-python -m tests.benchmarks.quiet [SECONDS] [--traffic demo|project] [--memory MINUTES]
+python -m tests.benchmarks.quiet [SECONDS] [--traffic demo|project|suite] [--memory MINUTES]
 
 With demo traffic, the app shows its first screen, the Flow diagram of the demo topic. To include the cost of presenting its frames, run it
 on a display, such as Xvfb, with QT_QPA_PLATFORM=xcb.
@@ -71,7 +71,7 @@ def traffic(program: DesktopApp, kind: str) -> Iterator[None]:
         program.gateway.start_workload()
         yield
         return
-    script = Path(__file__).with_name("project_traffic.py")
+    script = Path(__file__).with_name(f"{kind}_traffic.py")
     with subprocess.Popen([sys.executable, script, program.gateway.bootstrap_servers()]) as clients:
         try:
             yield
@@ -123,6 +123,6 @@ def course(options: argparse.Namespace, program: DesktopApp) -> Steps:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("seconds", nargs="?", type=float, default=WATCH_S, help="the duration of each measurement")
-    parser.add_argument("--traffic", choices=("demo", "project"), default="demo", help="the clients to run")
+    parser.add_argument("--traffic", choices=("demo", "project", "suite"), default="demo", help="the clients to run")
     parser.add_argument("--memory", type=int, default=0, metavar="MINUTES", help="keep running, and print a sample every minute")
     run_program(partial(course, parser.parse_args()))

@@ -23,8 +23,6 @@ from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tests.support.window.pictures import map_of
-
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
     from kafkalab.ui.main_window import MainWindow
@@ -172,6 +170,8 @@ def scale(program: DesktopApp) -> Steps:
 
 
 def tell_paint(program: DesktopApp) -> Steps:
+    from tests.support.window.pictures import map_of
+
     frames: list[float] = []
     # Use the cluster map, which reports frames from startup. The Flow view has no diagram until a topic exists.
     program.window.context.show_page("Cluster", "main")
