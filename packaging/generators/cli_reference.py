@@ -19,7 +19,13 @@ CLUSTER_COMMANDS: Final = ("app", "serve", "exec", "audit", "compose up", "compo
 INTRODUCTION: Final = """# CLI
 
 This page is generated from the output of `kafkalab COMMAND --help`. Without a command, `kafkalab` opens the app.
-`kafkalab --version` prints the version. For `kafka-topics.sh` and the other scripts, see [Kafka's tools](kafka-tools.md)."""
+`kafkalab --version` prints the version. For `kafka-topics.sh` and the other scripts, see [Kafka's tools](kafka-tools.md).
+
+```sh
+kafkalab serve --brokers 1 --topic orders:3        # Run a headless cluster with one topic
+kafkalab exec --topic orders -- python billing.py  # Run a program against a temporary cluster
+kafkalab ctl kill 2                                # Kill broker 2 of a running cluster
+```"""
 
 
 class Option(NamedTuple):
@@ -93,7 +99,7 @@ def render_reference() -> str:
     blocks = [INTRODUCTION, "## Cluster options", f"These options apply to the commands that start a cluster: {names}.", _table(of_cluster)]
     blocks += ["## Shared options", _table(shared)]
     for name, command in documented.items():
-        blocks += [f"## kafkalab {name}", f"`{_usage(name, command)}`", _markdown(command.help)]
+        blocks += [f"## kafkalab {name}", f"```text\n{_usage(name, command)}\n```", _markdown(command.help)]
         if own := [option for option in options[name] if option not in shared]:
             blocks.append(_table(own))
         if references := [f"`{option.name}`" for option in options[name] if option in shared]:

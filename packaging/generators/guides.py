@@ -32,8 +32,8 @@ from kafkalab.tools.table import tool_of_program
 ROOT: Final = Path(__file__).parents[2]
 PAGES: Final = (ROOT / "README.md", *sorted((ROOT / "resources" / "manual").glob("*.md")))
 NOT_RUN: Final = {"debug-a-spring-boot-application.md": "It needs Java, so tests/conformance/status/test_spring_guide.py runs it."}
-FAILING: Final = re.compile(r"billing\.py|log\.retention\.hours")
-"""The commands that are meant to exit with status 1."""
+FAILING: Final = re.compile(r"billing\.py|log\.retention\.hours|^kafkalab lesson \w")
+"""The commands that are meant to exit with status 1. A lesson does so because its input ends at the first step."""
 TIMEOUT_S: Final = 120
 
 _CONSOLE_BLOCK: Final = re.compile(r"(?<=```console\n).*?(?=```)", re.DOTALL)

@@ -14,6 +14,7 @@ from typing import Final
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.simulator.scenarios.catalogue import SCENARIOS
+from kafkalab.tools.table import TOOLS
 
 MANUAL: Final = Path(__file__).parents[2] / "resources" / "manual"
 
@@ -49,9 +50,16 @@ def _scenarios() -> Rows:
         yield scenario.id, scenario.title, scenario.source
 
 
+def _tools() -> Rows:
+    yield "Tool", "Purpose"
+    for name, purpose in TOOLS.items():
+        yield f"`{name}`", purpose
+
+
 TABLES: Final[Mapping[str, Callable[[], Rows]]] = {
     "commands-and-faults.md": _commands,
     "findings.md": _findings,
+    "kafka-tools.md": _tools,
     "scenarios.md": _scenarios,
 }
 

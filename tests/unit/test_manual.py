@@ -24,6 +24,12 @@ PAGES = {path.name: path.read_text(encoding="utf-8") for path in sorted(MANUAL.g
 SOURCE = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "kafkalab").rglob("*.py"))
 COMMANDS: dict[str, Any] = dict(vars(typer.main.get_command(commands))["commands"])
 COMMANDS |= {f"compose {name}": command for name, command in COMMANDS.pop("compose").commands.items()}
+GUIDES = re.findall(r"\]\((.+?)\)", PAGES["index.md"].partition("## Guides")[2].partition("\n## ")[0])
+API_PAGES = (
+    *(name for name in PAGES if name.endswith("-api.md")),
+    *("cli.md", "kafka-tools.md", "commands-and-faults.md", "configuration.md", "authentication.md", "authorization.md"),
+    *("applications.md", "findings.md", "kafka-connect.md", "ledger.md", "recordings.md", "requests.md", "rules.md", "writing-lessons.md"),
+)
 PAGE_OF = {
     "control-api.md": ("app", "exec", "ps", "ctl", "serve"),
     "recordings.md": ("open", "serve", "exec", "simulate"),
@@ -143,8 +149,23 @@ def test_generated_table_is_current(page: str) -> None:
     assert PAGES[page] == render_page(page), "Run packaging/generators/reference_tables.py"
 
 
-def test_every_tool_is_listed() -> None:
-    assert [name for name in TOOLS if f"`{name}`" not in PAGES["kafka-tools.md"]] == []
+@pytest.mark.parametrize("page", [*GUIDES, *API_PAGES])
+def test_guides_and_api_pages_start_with_an_example(page: str) -> None:
+    introduction, fence, _ = PAGES[page].partition("```")
+    paragraphs = [block for block in introduction.strip().split("\n\n") if not block.startswith(("#", "!["))]
+    assert fence
+    assert len(paragraphs) <= 2
+
+
+def test_no_page_installs_kafkalab_by_name() -> None:
+    """The package of that name on PyPI belongs to another project."""
+    by_name = re.compile(r"""(?:\b(?:pipx? install|tool install|tool run|pipx run|uvx|uv add|poetry add)|--with)(?: -\S+)* ["']?kafkalab""")
+    assert [name for name, text in (PAGES | PROJECT_PAGES).items() if by_name.search(text)] == []
+
+
+def test_the_readme_installs_the_command_before_using_it_in_another_project() -> None:
+    before_compose = PROJECT_PAGES["README.md"].partition("\nkafkalab compose up")[0]
+    assert "\nuv tool install ." in before_compose
 
 
 def test_every_environment_variable_is_listed() -> None:
