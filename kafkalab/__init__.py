@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from kafkalab.lab.errors import (
         ClusterStartError,
         DataDirInUse,
+        FilterWarning,
         HostError,
         PortInUse,
         RequestRefused,
@@ -51,6 +52,7 @@ __all__ = [
     "ConfigError",
     "DataDirInUse",
     "Errors",
+    "FilterWarning",
     "Finding",
     "GroupLedger",
     "GroupMemberSnapshot",

@@ -15,6 +15,7 @@ from datetime import timedelta
 from http import HTTPStatus
 from itertools import pairwise
 from typing import TYPE_CHECKING, Annotated, Any, Final
+from urllib.parse import unquote
 
 import typer
 from typer.core import TyperCommand
@@ -164,7 +165,7 @@ def _run(client: ControlClient, words: list[str], *, as_json: bool) -> None:
     with client.open("text", body, accept=accept, expected_s=_timeout_in(words), is_write=words[0] in WRITES) as response:
         content = response.read()
     if notice := response.getheader(NOTICE_HEADER):
-        typer.echo(f"kafkalab ctl: {notice}", err=True)
+        typer.echo(f"kafkalab ctl: {unquote(notice)}", err=True)
     is_file = response.getheader("Content-Type") == "application/octet-stream"
     if as_json and not is_file:
         write_utf8(content.decode() + "\n")

@@ -159,12 +159,13 @@ def run_export(query: RecordQuery, path: Path, *, replaces: bool) -> int:
 def _typo_in(where: str) -> Exception | None:
     """Return what may be wrong with a filter. It is only a hint, because scripts depend on the exit status of an empty export."""
     from kafkalab.records.search.syntax import FilterError
-    from kafkalab.records.search.typos import check_filter
+    from kafkalab.records.search.typos import find_typo
 
     try:
-        return check_filter(where)
+        typo = find_typo(where)
     except FilterError as error:
         return error
+    return None if typo is None else typo.error
 
 
 def _fit(place: TopicAddress, client: KafkaClient, cancel: threading.Event) -> TopicFit:

@@ -6,7 +6,9 @@ import logging
 import re
 from functools import partial
 from http import HTTPStatus
+from string import punctuation
 from typing import TYPE_CHECKING, Any, Final
+from urllib.parse import quote
 
 from starlette.applications import Starlette
 from starlette.exceptions import HTTPException
@@ -43,6 +45,8 @@ CALLS_MAX: Final = 32
 With a shared limit, calls that wait for a condition could use up all the slots. The command that would satisfy the condition could then not
 run.
 """
+NOTICE_BYTES_MAX: Final = 1_000
+"""A notice can quote a long filter, and HTTP clients limit the size of headers."""
 _CAPTURE_NOTICE: Final = "Request capture is now on. To include earlier requests and their findings, start with kafkalab serve --capture."
 
 
@@ -117,12 +121,20 @@ class _Handlers:
             if operation.kind == "commands":
                 self._service.on_command(operation.name)
         if isinstance(result, Listing | RequestPage) and result.notice:
-            headers[NOTICE_HEADER] = result.notice
+            headers[NOTICE_HEADER] = _header_text(result.notice)
         if isinstance(result, bytes):
             return Response(result, headers=headers, media_type="application/octet-stream")
         if as_text:
             return PlainTextResponse(result_text(result), headers=headers)
         return Response(encode(result), headers=headers, media_type="application/json")
+
+
+def _header_text(notice: str) -> str:
+    """Shorten a notice, and percent-encode the characters that a header cannot hold."""
+    content = notice.encode(errors="replace")
+    if len(content) > NOTICE_BYTES_MAX:
+        content = f"{content[:NOTICE_BYTES_MAX].decode(errors='ignore')}…".encode()
+    return quote(content, safe=" " + punctuation.replace("%", ""))
 
 
 async def _not_found(scope: Scope, receive: Receive, send: Send) -> None:

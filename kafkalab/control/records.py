@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, NamedTuple
 import msgspec
 from msgspec import UNSET, Meta, Raw, UnsetType
 
+from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.common.texts import one_line
 from kafkalab.lab.errors import InvalidArgument
 from kafkalab.lab.query import query
@@ -18,10 +19,12 @@ from kafkalab.records.exact_json import read_json, write_json
 from kafkalab.records.exchange import FOUND_MAX, TIMEOUT_S, RecordExchange
 
 if TYPE_CHECKING:
-    from kafkalab.records.finding import TopicRecord
+    from kafkalab.records.finding import Matches, TopicRecord
 
 Encoding = Literal["text", "base64", "hex"]
 Count = Annotated[int, Meta(ge=1, le=FOUND_MAX)]
+Switch = Annotated[bool, Meta()]
+"""A flag that ``ctl`` takes only as ``NAME=true``. A plain ``bool`` is also set by its bare name, which here is a topic or search text."""
 _NULL: Final = Raw(b"null")
 
 
@@ -55,6 +58,13 @@ class JsonRecord(NamedTuple):
         key, value = _shown(self.key, self.key_encoding, self.key_decoded), _shown(self.value, self.value_encoding, self.value_decoded)
         headers = "".join(f", header {header.key}={_shown(header.value, header.value_encoding)}" for header in self.headers)
         return one_line(f"{self.topic}-{self.partition} offset {self.offset}: key {key}, value {value}{headers}")
+
+
+class JsonMatches(NamedTuple):
+    """The records that match a filter. `warnings` has the suspected typos in the filter, and a record that it could not test."""
+
+    records: list[JsonRecord]
+    warnings: list[str]
 
 
 class RecordRoutes:
@@ -117,22 +127,52 @@ class RecordRoutes:
         return _json_record(record)
 
     @query()
-    def find_records(self, topic: str, where: str = "", *, limit: Count | None = None, timeout: float = TIMEOUT_S) -> list[JsonRecord]:
+    def find_records(
+        self,
+        topic: str,
+        where: str = "",
+        *,
+        limit: Count | None = None,
+        timeout: float = TIMEOUT_S,
+        strict: Switch = False,
+        with_warnings: Switch = False,
+    ) -> list[JsonRecord] | JsonMatches:
         """Return the records that match a filter, oldest first. Records of aborted and open transactions are left out.
 
         :param where: a filter, such as `key = o-7 and value.total > 100`.
         :param limit: return only the first matches. Without a limit, more than 1,000 matches are an error.
+        :param strict: if `true`, a suspected typo in the filter is an error instead of a warning.
+        :param with_warnings: if `true`, return an object with `records` and `warnings` instead of a list.
         """
-        return list(map(_json_record, self._records.find_records(topic, where, limit=limit, timeout=timeout)))
+        matches = self._records._find_matches(topic, where, limit=limit, timeout=timeout, strict=strict)
+        return _json_matches(matches, with_warnings=with_warnings)
 
     @query()
-    def wait_for_records(self, topic: str, where: str = "", *, count: Count = 1, timeout: float = TIMEOUT_S) -> list[JsonRecord]:
+    def wait_for_records(
+        self,
+        topic: str,
+        where: str = "",
+        *,
+        count: Count = 1,
+        timeout: float = TIMEOUT_S,
+        strict: Switch = False,
+        with_warnings: Switch = False,
+    ) -> list[JsonRecord] | JsonMatches:
         """Wait until a number of records match a filter, and return them. Earlier records count too. After a timeout, the message shows
         what did arrive, and the status of the applications that read the input.
 
         :param where: a filter, such as `key = o-7 and value.total > 100`.
+        :param strict: if `true`, a suspected typo in the filter is an error instead of a warning.
+        :param with_warnings: if `true`, return an object with `records` and `warnings` instead of a list.
         """
-        return list(map(_json_record, self._records.wait_for_records(topic, where, count=count, timeout=timeout)))
+        matches = self._records._wait_for_matches(topic, where, count=count, timeout=timeout, strict=strict)
+        return _json_matches(matches, with_warnings=with_warnings)
+
+
+def _json_matches(matches: Matches, *, with_warnings: bool) -> list[JsonRecord] | JsonMatches:
+    records = list(map(_json_record, matches.records))
+    warnings = list(map(one_line, matches.warnings))
+    return JsonMatches(records, warnings) if with_warnings else Listing(records, notice=" ".join(warnings))
 
 
 def _text(raw: Raw | UnsetType) -> str:

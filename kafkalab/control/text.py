@@ -12,6 +12,7 @@ from kafkalab.analysis.requests.wording import line_of
 from kafkalab.analysis.trace.results import Trace, TracedRecord
 from kafkalab.analysis.trace.wording import record_lines, trace_lines
 from kafkalab.control.queries import LabInfo, RequestPage
+from kafkalab.control.records import JsonMatches
 from kafkalab.control.table import table
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.faults.network import CLIENTS
@@ -54,6 +55,8 @@ def _text(result: object) -> str:
         case RequestPage():
             footer = [f"{result.total:,} requests match. For the next page, add after={result.next}"] if result.next else []
             return _text([*map(line_of, result.requests), *footer])
+        case JsonMatches():
+            return "\n".join([_text(result.records), *(f"Warning: {warning}" for warning in result.warnings)])
         case TopicLedger():
             # Reword the text here rather than in ``TopicLedger``. The original text must stay stable, because scripts parse it in command
             # output.

@@ -20,6 +20,10 @@ class InvalidArgument(HostError, ValueError):
     """Raised if an argument is out of range. Such an argument is invalid no matter what state the cluster is in."""
 
 
+class FilterWarning(UserWarning):
+    """A search's result may not be what its filter was meant to find, for example because of a typo."""
+
+
 class RuleRejected(HostError, ValueError):
     """Raised if a fault injection rule is invalid, or if a command is not valid for a request that a rule is holding. The message suggests
     the closest valid value.

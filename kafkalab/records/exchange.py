@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import threading
 import time
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Final
@@ -19,7 +20,7 @@ from kafkalab.client.errors import Cancelled, ClientError, TimedOut
 from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import counted, edited, one_line, translatable
 from kafkalab.lab.arguments import check_types
-from kafkalab.lab.errors import HostError, InvalidArgument
+from kafkalab.lab.errors import FilterWarning, HostError, InvalidArgument
 from kafkalab.lab.interface import ClusterInterface
 from kafkalab.lab.queries.applications import status_sentence
 
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.findings import Finding
     from kafkalab.lab.admin import AdminClient
     from kafkalab.lab.options import RecordOptions
-    from kafkalab.records.finding import MatchReader, TopicRecord
+    from kafkalab.records.finding import Matches, MatchReader, TopicRecord
     from kafkalab.records.formats import RegistryAddress
     from kafkalab.records.writing.conventions import Conventions
 
@@ -114,47 +115,65 @@ class RecordExchange(ClusterInterface):
         written = ListedRecord(topic, *producer.last_written, timestamp_ms, key_bytes, value_bytes, encoded_headers)
         return decoded_record(written, decoder_for(topic, registry))
 
-    def find_records(self, topic: str, where: str = "", *, limit: int | None = None, timeout: float = TIMEOUT_S) -> list[TopicRecord]:
+    def find_records(
+        self, topic: str, where: str = "", *, limit: int | None = None, timeout: float = TIMEOUT_S, strict: bool = False
+    ) -> list[TopicRecord]:
         """Return the records that match a filter, oldest first. Records of aborted and open transactions are left out.
+
+        A suspected typo in the filter, or a record that it cannot test, causes a :class:`~kafkalab.FilterWarning`.
 
         :param where: a filter, such as ``key = o-7 and value.total > 100``. To search for text that looks like a comparison, quote it.
         :param limit: return only the first matches. Without a limit, more than 1,000 matches are an error.
         :param timeout: how long to retry while a partition's leader does not respond.
-        :raises HostError: if the filter probably has a typo, or the topic does not exist or cannot be searched completely.
+        :param strict: raise :class:`HostError` instead of a warning.
+        :raises HostError: if the filter is invalid, or the topic does not exist or cannot be read completely.
         """
-        _check_count(limit=FOUND_MAX if limit is None else limit)
-        check_types(InvalidArgument, int | float, timeout=timeout)
-        with self._finder(topic, where, timeout) as finder:
-            found = finder.first_matches(limit or FOUND_MAX + 1)
-        if limit is None and len(found) > FOUND_MAX:
-            raise HostError(translatable("More than {count:,} records match. Narrow the filter, or set a limit.").format(count=FOUND_MAX))
-        return found
+        return _with_warnings_issued(self._find_matches(topic, where, limit=limit, timeout=timeout, strict=strict))
 
-    def wait_for_records(self, topic: str, where: str = "", *, count: int = 1, timeout: float = TIMEOUT_S) -> list[TopicRecord]:
-        """Wait until ``count`` records match a filter, and return them. Records that are already in the topic count too, and the topic need
-        not exist yet.
+    def wait_for_records(
+        self, topic: str, where: str = "", *, count: int = 1, timeout: float = TIMEOUT_S, strict: bool = False
+    ) -> list[TopicRecord]:
+        """Wait until ``count`` records match a filter, and return them.
+
+        Records that are already in the topic count too, and the topic need not exist yet.
 
         :param where: a filter, as for :meth:`find_records`.
-        :raises HostError: on timeout. The message shows what did arrive, and the status of the applications that read the input.
+        :param strict: raise :class:`HostError` instead of a :class:`~kafkalab.FilterWarning`.
+        :raises HostError: on timeout. The message shows a suspected typo, what did arrive, and the status of the applications that read
+            the input.
         """
+        return _with_warnings_issued(self._wait_for_matches(topic, where, count=count, timeout=timeout, strict=strict))
+
+    def _find_matches(self, topic: str, where: str, *, limit: int | None, timeout: float, strict: bool) -> Matches:
+        _check_count(limit=FOUND_MAX if limit is None else limit)
+        check_types(InvalidArgument, int | float, timeout=timeout)
+        with self._finder(topic, where, timeout, strict=strict) as finder:
+            matches = finder.first_matches(limit or FOUND_MAX + 1)
+        if limit is None and len(matches.records) > FOUND_MAX:
+            raise HostError(translatable("More than {count:,} records match. Narrow the filter, or set a limit.").format(count=FOUND_MAX))
+        return matches
+
+    def _wait_for_matches(self, topic: str, where: str, *, count: int, timeout: float, strict: bool) -> Matches:
+        from kafkalab.records.finding import Matches
+
         _check_count(count=count)
         check_types(InvalidArgument, int | float, timeout=timeout)
         deadline = time.monotonic() + timeout
         found: list[TopicRecord] = []
-        with self._finder(topic, where, retry_s=0) as finder:
+        with self._finder(topic, where, retry_s=0, strict=strict) as finder:
             while True:
                 problem = ""
                 try:
                     for record in finder.new_matches():
                         found.append(record)
                         if len(found) == count:
-                            with suppress(ClientError):
-                                finder.check_against_records(finder.stable, has_matches=True)
-                            return found
+                            break
                 except Cancelled:
                     raise
                 except ClientError as error:
                     problem = str(error.__cause__ or error) if isinstance(error, TimedOut) else str(error)
+                if len(found) == count:
+                    return Matches(found, finder.warnings(finder.stable, has_matches=True))
                 remaining_s = deadline - time.monotonic()
                 if not remaining_s > 0 or self._closing.wait(min(remaining_s, POLL_S)):
                     break
@@ -164,17 +183,19 @@ class RecordExchange(ClusterInterface):
             lines = [
                 f"Timed out after {timeout:g} s waiting for {counted(count, 'record', ',')} in {topic}{condition}. Found {len(found):,}."
             ]
-            lines += filter(None, (problem, finder.undecodable, _typo(finder, has_matches=bool(found)) if may_quote else ""))
+            reasons = _filter_problems(finder, has_matches=bool(found)) if may_quote else [finder.undecodable]
+            lines += filter(None, (problem, *reasons))
             lines += _arrivals(finder, may_quote=may_quote) if finder.stable else []
         raise HostError("\n".join(map(one_line, [*lines, *self._statuses(topic, where, may_quote=may_quote)])))
 
     @contextmanager
-    def _finder(self, topic: str, where: str, retry_s: float) -> Iterator[MatchReader]:
+    def _finder(self, topic: str, where: str, retry_s: float, *, strict: bool = False) -> Iterator[MatchReader]:
         from kafkalab.records.finding import MatchReader
 
         check_types(InvalidArgument, str, topic=topic, where=where)
+        check_types(InvalidArgument, bool, strict=strict)
         with self._admin.session(translatable("Reading {topic}").format(topic=topic), retry_s) as client, _as_invalid_argument():
-            yield MatchReader(client, topic, where, self._registry_address())
+            yield MatchReader(client, topic, where, self._registry_address(), is_strict=strict)
 
     def _conventions(self, topic: str, registry: RegistryAddress | None, *, needs_hash: bool) -> Conventions:
         from kafkalab.records.formats import FormatError
@@ -250,15 +271,19 @@ def _encoded(data: object, part: Part, format_name: str, conventions: Convention
     raise InvalidArgument(f"Invalid {part} for {conventions.topic}: {reason}")
 
 
-def _typo(finder: MatchReader, *, has_matches: bool) -> str:
-    from kafkalab.records.search.syntax import FilterError
+def _with_warnings_issued(matches: Matches) -> list[TopicRecord]:
+    """Issue the warnings of a search for the line that called the public method, and return its records."""
+    for message in matches.warnings:
+        warnings.warn(one_line(message), FilterWarning, stacklevel=3)
+    return matches.records
 
+
+def _filter_problems(finder: MatchReader, *, has_matches: bool) -> list[str]:
+    """Return a search's warnings, or the error that replaces them."""
     try:
-        with suppress(ClientError):
-            finder.check_against_records(finder.stable, has_matches=has_matches)
-    except FilterError as error:
-        return str(error)
-    return ""
+        return finder.warnings(finder.stable, has_matches=has_matches)
+    except (ValueError, ClientError) as error:
+        return [str(error)]
 
 
 def _arrivals(finder: MatchReader, *, may_quote: bool) -> list[str]:

@@ -1,9 +1,10 @@
-"""Finds the committed records of a topic that match a filter, for a test to assert on. A result is either complete or an error."""
+"""Finds the committed records of a topic that match a filter, for a test to assert on. It also says why a result may mislead."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from functools import partial
 from itertools import islice
 from typing import Any, Final, NamedTuple
@@ -16,16 +17,16 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import JsonError, json_beginning, read_json
-from kafkalab.records.formats import Decoded, FormatKind, RegistryAddress, automatic
+from kafkalab.records.formats import Decoded, FormatError, FormatKind, RegistryAddress, automatic
 from kafkalab.records.reading.committed import CommittedLogs
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import Headers, ListedRecord, Standing
-from kafkalab.records.search.filters import Filter
+from kafkalab.records.search.filters import Filter, compile_node
 from kafkalab.records.search.mismatches import Evidence, needs_evidence
 from kafkalab.records.search.paths import paths_in
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, comparisons, parse
-from kafkalab.records.search.typos import check_filter, mentions_field
+from kafkalab.records.search.typos import Typo, find_typo, mentions_field
 from kafkalab.records.search.undecodable import CautiousFilter, is_opaque
 from kafkalab.records.sources import raise_if_incomplete
 from kafkalab.records.writing.conventions import PARTITIONS_SAMPLED, latest_records
@@ -61,6 +62,12 @@ class TopicRecord(NamedTuple):
         return one_line(f"{self.topic}-{self.partition} offset {self.offset}: key {key}, value {value}")
 
 
+class Matches(NamedTuple):
+    records: list[TopicRecord]
+    warnings: list[str]
+    """The suspected typos in the filter, and the first record that it could not test."""
+
+
 class _RememberingDecoder(Decoder):
     """Decodes a record only once while it is checked, tested and returned. Not thread-safe."""
 
@@ -90,10 +97,11 @@ def decoded_record(record: ListedRecord, decoder: Decoder) -> TopicRecord:
 class MatchReader:
     """Searches a topic, either once or repeatedly as it grows. Not thread-safe.
 
-    :raises FilterError: if the filter is invalid, or compares an unknown field.
+    :param is_strict: raise :class:`FilterError` instead of returning warnings.
+    :raises FilterError: if the filter is invalid.
     """
 
-    def __init__(self, client: KafkaClient, topic: str, where: str, registry: RegistryAddress | None) -> None:
+    def __init__(self, client: KafkaClient, topic: str, where: str, registry: RegistryAddress | None, *, is_strict: bool = False) -> None:
         self.decoder = decoder_for(topic, registry)
         self.logs = FetchedLogs(client, topic)
         self.stable: dict[int, range] = {}
@@ -103,21 +111,26 @@ class MatchReader:
         """Describes the first record that the filter could not test."""
         self._client = client
         self._where = where
-        self._doubt = check_filter(where)
+        self._is_strict = is_strict
+        self._typo = find_typo(where)
         node = parse(where)
-        _check_transactions(node)
         self._node = node
+        if is_strict:
+            # These checks need no records, so a wait can fail at once.
+            _check_transactions(node)
+            if self._typo is not None and self._typo.is_likely:
+                raise self._typo.error
         self._now_ms = time.time_ns() // 1_000_000
         self._filter = CautiousFilter(node, self.decoder, self._now_ms) if where.strip() else None
         self._wanted = None if self._filter is None else self._filter.filter
         self._positions: dict[int, int] = {}
         self._topic_id: object = None
 
-    def first_matches(self, count: int) -> list[TopicRecord]:
+    def first_matches(self, count: int) -> Matches:
         """Return at most ``count`` matches, oldest first. Unlike a consumer, read past open transactions.
 
-        :raises ClientError: if a record that might be among them cannot be read or decoded.
-        :raises FilterError: if the records show that the filter has a typo.
+        :raises ClientError: if a record that might be among them cannot be read.
+        :raises FilterError: as :meth:`warnings` does.
         """
         logs = CommittedLogs(self._client, self.logs.topic)
         ranges = logs.ranges(None)
@@ -127,10 +140,7 @@ class MatchReader:
         scan = Scan(logs, led, self._wanted)
         found = list(islice(self._matches(scan, problems), count))
         raise_if_incomplete(problems | scan.problems)
-        if self.undecodable:
-            raise ClientError(self.undecodable)
-        self.check_against_records(led, has_matches=bool(found))
-        return found
+        return Matches(found, self.warnings(led, has_matches=bool(found)))
 
     def new_matches(self) -> Iterator[TopicRecord]:
         """Yield the matches that no earlier call has yielded, oldest first, as a ``read_committed`` consumer would receive them.
@@ -159,13 +169,41 @@ class MatchReader:
         self._positions |= {partition: offsets.stop for partition, offsets in unread.items() if offsets and partition not in scan.problems}
         raise_if_incomplete(problems | scan.problems)
 
-    def check_against_records(self, ranges: Mapping[int, range], *, has_matches: bool) -> None:
-        """Check that the filter means what it seems to mean for the records in these ranges.
+    def warnings(self, ranges: Mapping[int, range], *, has_matches: bool) -> list[str]:
+        """Return the reasons why the result for these ranges may not be what the filter was meant to find.
 
-        :raises FilterError: if the filter probably has a typo, or the records have no field names.
+        :raises FilterError: if the records confirm a typo, or if the search is strict and there is a reason.
         """
-        if self._doubt is not None and not has_matches and self._may_mean_field(ranges):
-            raise self._doubt
+        reasons = [self.undecodable] if self.undecodable else []
+        typo = self._typo
+        if typo is not None and typo.is_text_search and has_matches:
+            typo = None
+        if typo is not None and self._is_confirmed(typo, ranges):
+            raise typo.error
+        try:
+            self._check_filter(typo, ranges, has_matches=has_matches)
+        except FilterError as error:
+            reasons.append(error.args[0])
+        except (ClientError, FormatError):
+            # The result is complete, and only the check has failed.
+            if self._is_strict:
+                raise
+        if reasons and self._is_strict:
+            raise FilterError(reasons[0])
+        return reasons
+
+    def _is_confirmed(self, typo: Typo, ranges: Mapping[int, range]) -> bool:
+        if typo.proof:
+            # A corrected text need not be a valid filter.
+            with suppress(FilterError, ClientError):
+                return self._any_record(ranges, compile_node(parse(typo.proof), self.decoder, self._now_ms)) is not None
+        return False
+
+    def _check_filter(self, typo: Typo | None, ranges: Mapping[int, range], *, has_matches: bool) -> None:
+        """Raise :class:`FilterError` for the first suspected mistake."""
+        _check_transactions(self._node)
+        if typo is not None and (typo.is_likely or self._may_mean_field(ranges)):
+            raise typo.error
         if not any(map(needs_evidence, comparisons(self._node))):
             return
         latest = self._latest_records(ranges)
@@ -212,6 +250,8 @@ class MatchReader:
                 self.undecodable = self.undecodable or _UNDECODABLE.format(
                     topic=record.topic, partition=record.partition, offset=record.offset, reason=reason
                 )
+                if self._filter.matches(record):
+                    yield decoded_record(record, self.decoder)
             else:
                 yield decoded_record(record, self.decoder)
 

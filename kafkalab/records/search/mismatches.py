@@ -1,6 +1,6 @@
 """Finds the typos that show only when a filter is compared with a topic's records.
 
-The latest records raise a suspicion. It becomes an error only if no record in the whole topic refutes it.
+The latest records raise a suspicion. It is reported only if no record in the whole topic refutes it.
 """
 
 from __future__ import annotations

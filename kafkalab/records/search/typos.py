@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.search.syntax import FIELDS, LENGTH_MAX, QUOTED, Comparison, FilterError, comparisons, parse, quote
@@ -37,13 +37,22 @@ _URL: Final = re.compile(r"\b[a-z][a-z0-9+.-]*://\S+")
 _FIRST_ARGUMENT: Final = re.compile(r"(?:[a-z_]+\(\s*)+([\w$@.]+)")
 
 
-def check_filter(text: str) -> FilterError | None:
-    """Reject a comparison with an unknown field.
+class Typo(NamedTuple):
+    """A suspected mistake in a valid filter."""
 
-    Text such as ``level=error`` or ``coupon IS NULL`` can be either a query or a text search. For such text, an error is returned instead.
-    Raise it if no record contains the text, unless there is no field that it could mean.
+    error: FilterError
+    is_text_search: bool
+    """Whether the filter was taken as text. A record that contains the text refutes the suspicion."""
+    is_likely: bool
+    """Whether the filter reads as a comparison in any topic, as ``total < 0`` does and ``level=error`` does not."""
+    proof: str = ""
+    """A filter that confirms the mistake if it matches a record. Empty if no record could confirm it."""
 
-    :raises FilterError: if a field is unknown, or the filter is invalid.
+
+def find_typo(text: str) -> Typo | None:
+    """Return what may be wrong with a filter, such as an unknown field or the syntax of another query language.
+
+    :raises FilterError: if the filter is invalid.
     """
     text = text.strip()
     try:
@@ -53,23 +62,37 @@ def check_filter(text: str) -> FilterError | None:
         for condition in _unknown_conditions(text[:LENGTH_MAX]):
             raise _unknown_field(condition["field"], text) from None
         raise
-    if node != Comparison("", ":", text):
-        for comparison in comparisons(node):
-            if _has_unknown_argument(comparison.field):
-                raise _unknown_field(comparison.field, text)
-        return None
-    doubt = None
-    for condition in _unknown_conditions(text):
-        if condition["spaced"]:
-            raise _unknown_field(condition["field"], text)
-        doubt = doubt or _unknown_field(condition["field"], text)
-    if doubt is None and _QUERY_SYNTAX.search(_URL.sub("", text)):
+    if node == Comparison("", ":", text):
+        return _typo_in_text(text)
+    for comparison in comparisons(node):
+        if argument := _unknown_argument(comparison.field):
+            proof = f"{_suggestion(argument)} != null"
+            return Typo(_unknown_field(comparison.field, text), is_text_search=False, is_likely=True, proof=proof)
+    return None
+
+
+def _typo_in_text(text: str) -> Typo | None:
+    conditions = list(_unknown_conditions(text))
+    if conditions:
+        condition = next((condition for condition in conditions if condition["spaced"]), conditions[0])
+        is_likely = bool(condition["spaced"])
+        suggestion = _suggestion(condition["field"])
+        # That the field exists proves nothing if every record has it, or if the text could be part of a log line or a URL.
+        proof = f"{suggestion} != null" if is_likely and suggestion not in FIELDS else _corrected(text, conditions)
+        return Typo(_unknown_field(condition["field"], text), is_text_search=True, is_likely=is_likely, proof=proof)
+    if _QUERY_SYNTAX.search(_URL.sub("", text)):
         message = translatable(
             "The filter was taken as text, which no record contains. Write conditions like value.status = PAID and value.items[*].sku ~ "
             '"^A". To search for text, put it in quotes: {text}'
         )
-        return FilterError(message.format(text=quote(text)))
-    return doubt
+        return Typo(FilterError(message.format(text=quote(text))), is_text_search=True, is_likely=False)
+    return None
+
+
+def _corrected(text: str, conditions: list[re.Match[str]]) -> str:
+    for condition in reversed(conditions):
+        text = text[: condition.start("field")] + _suggestion(condition["field"]) + text[condition.end("field") :]
+    return text
 
 
 def mentions_field(text: str) -> bool:
@@ -80,16 +103,19 @@ def mentions_field(text: str) -> bool:
 def _unknown_conditions(text: str) -> Iterator[re.Match[str]]:
     for condition in _CONDITION.finditer(text):
         field = condition["field"]
-        if not field or (_root_of(field) in FIELDS or ("(" in field and not _has_unknown_argument(field))):
+        if not field or (_root_of(field) in FIELDS or ("(" in field and not _unknown_argument(field))):
             continue
         # Colons are common in text, as in user:42, so they count only after a path that is almost valid.
         if not condition["colon"] or ("." in field and _nearest_root(field)):
             yield condition
 
 
-def _has_unknown_argument(field: str) -> bool:
+def _unknown_argument(field: str) -> str:
+    """Return a function's first argument if it is an unknown field, or else an empty string."""
     argument = _FIRST_ARGUMENT.match(field)
-    return argument is not None and "(" not in field[argument.end() :][:1] and _root_of(argument[1]) not in FIELDS
+    if argument is None or field[argument.end() :].startswith("(") or _root_of(argument[1]) in FIELDS:
+        return ""
+    return argument[1]
 
 
 def _root_of(field: str) -> str:

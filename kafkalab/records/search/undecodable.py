@@ -38,6 +38,10 @@ class CautiousFilter:
         problems = [decoded.problem for side in self._sides if (decoded := self._failed(record, side))]
         return problems[0] if problems and self._verdict(record) is None else ""
 
+    def matches(self, record: ListedRecord) -> bool:
+        """Test a record as the Records tab does, where the fields of undecodable data are null."""
+        return self._plain.test(record)
+
     def _may_match(self, record: ListedRecord) -> bool:
         if any(self._failed(record, side) for side in self._sides):
             return self._verdict(record) is not False

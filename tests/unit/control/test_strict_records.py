@@ -1,4 +1,4 @@
-"""Tests that a search is complete or an error, and that a failed write says whether it may have happened."""
+"""Tests that a strict search is complete or an error, and that a failed write says whether it may have happened."""
 
 import json
 from datetime import UTC, datetime
@@ -91,20 +91,20 @@ def ctl(lab, *words):
 
 
 def values(lab, topic, where=""):
-    return [record.value_decoded for record in lab.find_records(topic, where)]
+    return [record.value_decoded for record in lab.find_records(topic, where, strict=True)]
 
 
 @pytest.mark.parametrize(
     "where", ["total < 0", "total=-5", "value.totl < 0", "value.totl != 0", "transaction = aborted", "total IS NULL", "value.total != None"]
 )
-def test_a_typo_is_rejected_in_python_and_over_http(lab, topic, where):
+def test_a_strict_search_rejects_a_typo_in_python_and_over_http(lab, topic, where):
     lab.produce(topic, {"total": -5})
     with pytest.raises(InvalidArgument):
-        lab.find_records(topic, where)
-    assert call(lab, "/v1/find_records", {"topic": topic, "where": where}).status == 400
+        lab.find_records(topic, where, strict=True)
+    assert call(lab, "/v1/find_records", {"topic": topic, "where": where, "strict": True}).status == 400
 
 
-@pytest.mark.parametrize("where", ["total < 0", "total=-5", "value.totl < 0", "value.totl != 0"])
+@pytest.mark.parametrize("where", ["total < 0", "total=-5", "value.totl < 0"])
 def test_a_wait_suggests_the_field(lab, topic, where):
     lab.produce(topic, {"total": -5})
     with pytest.raises(HostError, match=r"value\.total"):
@@ -112,7 +112,7 @@ def test_a_wait_suggests_the_field(lab, topic, where):
 
 
 def test_ctl_rejects_an_unknown_field(lab, topic):
-    assert ctl(lab, "find-records", topic, "total < 0").exit_code == 2
+    assert ctl(lab, "find-records", topic, "total < 0", "strict=true").exit_code == 2
 
 
 def test_an_empty_export_suggests_the_field_and_keeps_its_exit_status(lab, topic):
@@ -168,7 +168,7 @@ def test_a_record_that_cannot_be_decoded_is_reported(lab, topic):
     lab.produce(topic, {"total": 5})
     lab.produce(topic, UNKNOWN_SCHEMA, key="bad")
     with pytest.raises(HostError, match="offset 1"):
-        lab.find_records(topic, "value.total < 0")
+        lab.find_records(topic, "value.total < 0", strict=True)
     with pytest.raises(HostError, match="offset 1, which cannot be decoded"):
         lab.wait_for_records(topic, "value.total < 0", timeout=0)
     assert values(lab, topic, "value.total < 0 and key != bad") == []
@@ -178,7 +178,7 @@ def test_a_record_that_cannot_be_decoded_is_reported(lab, topic):
 def test_binary_records_have_no_fields_unless_they_are_the_exception(lab, topic):
     lab.produce(topic, b"\x06kim\xff")
     with pytest.raises(InvalidArgument):
-        lab.find_records(topic, "value.total < 0")
+        lab.find_records(topic, "value.total < 0", strict=True)
     lab.produce(topic, {"total": 5})
     assert values(lab, topic, "value.total < 0") == []
 
@@ -250,7 +250,7 @@ def test_seed_keeps_its_exception_type(lab, topic, fail_writes):
 def test_text_with_an_operator_finds_nothing_where_it_can_mean_no_field(lab, topic, values):
     for value in values:
         lab.produce(topic, value)
-    assert lab.find_records(topic, "level=error") == []
+    assert lab.find_records(topic, "level=error", strict=True) == []
 
 
 @pytest.mark.parametrize(
@@ -261,4 +261,4 @@ def test_text_with_an_operator_finds_nothing_where_it_can_mean_no_field(lab, top
 def test_text_with_an_operator_is_rejected_where_it_may_mean_a_field(lab, topic, value, where):
     lab.produce(topic, value, key="o-7", headers={"source": "web"})
     with pytest.raises(InvalidArgument):
-        lab.find_records(topic, where)
+        lab.find_records(topic, where, strict=True)

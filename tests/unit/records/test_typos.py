@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from kafkalab.records.search.syntax import Comparison, FilterError, parse, quote
-from kafkalab.records.search.typos import check_filter
+from kafkalab.records.search.typos import find_typo
 
 
 @pytest.mark.parametrize(
@@ -23,15 +23,34 @@ from kafkalab.records.search.typos import check_filter
         "ofset > 3": "offset",
         "not (total < 0)": "value.total",
         '"paid" and total < 0': "value.total",
-        "key = a and id=7": "value.id",
         "length(items) > 3": "length(value.items)",
         "length(values.items) > 3": "length(value.items)",
     }.items(),
 )
-def test_an_unknown_field_is_rejected_with_a_suggestion(text, suggestion):
+def test_an_unknown_field_is_a_likely_typo_with_a_suggestion(text, suggestion):
+    typo = find_typo(text)
+    assert typo.is_likely
+    assert typo.error.args[0].values["nearest"] == suggestion
+
+
+def test_an_unknown_field_next_to_a_known_one_is_rejected_with_a_suggestion():
     with pytest.raises(FilterError) as caught:
-        check_filter(text)
-    assert caught.value.args[0].values["nearest"] == suggestion
+        find_typo("key = a and id=7")
+    assert caught.value.args[0].values["nearest"] == "value.id"
+
+
+@pytest.mark.parametrize(
+    ("text", "proof"),
+    {
+        "total < 0": "value.total != null",
+        "length(values.items) > 3": "value.items != null",
+        "ofset > 3": "offset > 3",
+        "level=error and user=kim": "value.level=error and value.user=kim",
+        "coupon IS NULL": "",
+    }.items(),
+)
+def test_the_filter_that_would_confirm_a_typo(text, proof):
+    assert find_typo(text).proof == proof
 
 
 def test_the_search_box_takes_an_unknown_field_as_text():
@@ -48,7 +67,7 @@ def test_the_search_box_takes_an_unknown_field_as_text():
     ],
 )
 def test_text_that_may_be_a_comparison_is_only_doubted(text):
-    assert isinstance(check_filter(text), FilterError)
+    assert not find_typo(text).is_likely
 
 
 @pytest.mark.parametrize(
@@ -60,22 +79,17 @@ def test_text_that_may_be_a_comparison_is_only_doubted(text):
     ],
 )
 def test_text_and_valid_filters_pass(text):
-    assert check_filter(text) is None
+    assert find_typo(text) is None
 
 
 @given(st.text('ab.$ =<"()[]:\\!', max_size=20))
 def test_any_text_is_checked_cleanly_and_can_be_quoted(text):
     try:
-        check_filter(text)
+        find_typo(text)
     except FilterError as error:
         assert str(error)
-    assert check_filter(quote(text)) is None
+    assert find_typo(quote(text)) is None
 
 
 def test_wording(snapshot):
-    messages = []
-    for text in ("total < 0", "0 > value.total"):
-        with pytest.raises(FilterError) as caught:
-            check_filter(text)
-        messages.append(str(caught.value))
-    assert [*messages, str(check_filter("value.total is null"))] == snapshot
+    assert [str(find_typo(text).error) for text in ("total < 0", "0 > value.total", "value.total is null")] == snapshot
