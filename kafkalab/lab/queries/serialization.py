@@ -30,6 +30,7 @@ from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.engine.telemetry.rules import RuleState
 from kafkalab.lab.command import Command, Settings
@@ -91,6 +92,7 @@ _CONVERSIONS: Final[Mapping[type, _Conversion]] = {
 """The classes that have a custom JSON representation. They can be used in results, but not in arguments."""
 
 _ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
+    Finding: {"other_application": "", "lesson": ""},
     Trace: {"older_offsets": 0, "is_over_budget": False},
     TracedRecord: {"uncertain_originals": (), "replaced_originals": (), "fields": ()},
 }

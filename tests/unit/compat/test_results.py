@@ -1,0 +1,46 @@
+"""Tests that results which have gained fields still work in programs written for 1.1."""
+
+import json
+
+import pytest
+
+from kafkalab import Finding, LedgerEntry, Trace, TracedReader, TracedRecord
+from kafkalab.control.openapi import openapi_document
+from kafkalab.engine.telemetry.applications import InstanceSummary
+from kafkalab.lab.interface import QUERIES
+from kafkalab.lab.queries.serialization import convert_arguments
+
+RELEASED_FIELDS = {
+    Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms is_over request_ids deed "
+    "application other_client_ids error partition offset",
+    InstanceSummary: "id started_ms ended_ms client_ids producers consumers exit_status",
+    LedgerEntry: "kind topic partition start_offset end_offset records cause step other last_ms group acks is_idempotent error failed_ms",
+    Trace: "subject records topic_count searched total is_searching is_truncated problems longer_values",
+    TracedReader: "application group state fetched_ms committed_ms fetch_count sent_to failed_ms status warning",
+    TracedRecord: "topic partition offset timestamp_ms leader_epoch key value matches transaction dead_letter is_lost writer written_ms "
+    "readers",
+}
+RELEASED_FINDING = """{
+    "kind": "max-poll-interval", "client_id": "billing", "text": "", "advice": "", "title": "", "severity": "warning", "setting": "",
+    "library": "", "group": "billing", "topic": "", "subject": "", "first_ms": 1.0, "last_ms": 2.0, "is_over": false, "request_ids": [],
+    "deed": null, "application": "billing.py", "other_client_ids": [], "error": "", "partition": -1, "offset": -1
+}"""
+
+
+@pytest.mark.parametrize("result_type", [InstanceSummary, Trace, TracedReader, TracedRecord])
+def test_a_named_tuple_keeps_the_positions_of_its_fields(result_type):
+    names = RELEASED_FIELDS[result_type].split()
+    # Pickles and copies are built by position too.
+    result = result_type(*names)
+    assert [getattr(result, name) for name in names] == names
+
+
+@pytest.mark.parametrize("result_type", [Finding, LedgerEntry, Trace, TracedReader, TracedRecord])
+def test_a_result_that_is_also_an_http_argument_requires_no_new_key(result_type):
+    schema = openapi_document()["components"]["schemas"][result_type.__name__]
+    assert set(schema["required"]) == set(RELEASED_FIELDS[result_type].split())
+
+
+def test_a_released_finding_is_accepted_over_http():
+    arguments = convert_arguments(QUERIES["requests_of"], {"finding": json.loads(RELEASED_FINDING)})
+    assert arguments["finding"].application == "billing.py"
