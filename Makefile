@@ -19,7 +19,7 @@ SELECT_TEST := -m "$(USUAL) and not integration" --ignore=tests/conformance --ig
 # Without bytecode caching, each cluster process spends seconds recompiling KafkaLab.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous simulate check format docs bench installers wheels check-wheels thorough try-windows try-linux everything clean
+.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous released-tests simulate check format docs bench installers wheels check-wheels thorough try-windows try-linux everything clean
 
 help:
 	@echo "make run              Open the app with a running cluster"
@@ -32,6 +32,7 @@ help:
 	@echo "make thorough         Run the slow tests and more seeds"
 	@echo "make oracle           Test against Apache Kafka (requires a JDK and Maven)"
 	@echo "make oracle-previous  Test against Apache Kafka 4.3 nodes and clients"
+	@echo "make released-tests   Run earlier releases' tests of the public API against this code"
 	@echo "make simulate         Simulate thousands of failovers in virtual time"
 	@echo "make check            Run ruff, mypy --strict and import-linter"
 	@echo "make format           Format the code and apply ruff's fixes"
@@ -97,6 +98,10 @@ oracle-previous: $(STAMPS)/dev
 	KAFKA_VERSION=4.3.1 $(BIN)/python -m pytest -q -m oracle -n 2 --dist worksteal tests/conformance/clients \
 		$(patsubst %,tests/conformance/interop/test_%.py,brokers groups moves quorum voters share_coordinator)
 
+# Needs the git history. tests/released/releases.toml lists the tests.
+released-tests: $(STAMPS)/dev
+	QT_QPA_PLATFORM=offscreen $(BIN)/python -m tests.released -n 2 --dist worksteal $(ARGS)
+
 # Two hours of virtual time.
 simulate: $(STAMPS)/packages
 	$(BIN)/kafkalab simulate --seeds 24 --minutes 5 $(ARGS)
@@ -140,7 +145,7 @@ try-linux: $(STAMPS)/installers
 
 # Sequential even with -j, because each target uses all CPUs. A failure does not stop the run, so that one long run finds all failures.
 everything:
-	@failed=; for target in check docs check-wheels test integration newest thorough simulate oracle oracle-previous try-windows; do \
+	@failed=; for target in check docs check-wheels test integration released-tests newest thorough simulate oracle oracle-previous try-windows; do \
 		$(MAKE) $$target || failed="$$failed $$target"; done; \
 	if [ -n "$$failed" ]; then echo "Failed targets:$$failed" >&2; exit 1; fi
 

@@ -1,0 +1,1 @@
+"""Runs the tests of earlier releases against the current code."""
