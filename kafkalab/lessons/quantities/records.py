@@ -20,6 +20,7 @@ from kafkalab.records.reading.logs import FetchedLogs
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import compile_filter
+from kafkalab.records.search.typos import find_typo
 
 READ_MAX: Final = 10_000
 """Only this many of the newest offsets in each partition are read."""
@@ -57,6 +58,9 @@ def _read(topic: str, client: KafkaClient) -> list[ListedRecord]:
 
 @lru_cache
 def _test(topic: str, *terms: str) -> Callable[[ListedRecord], bool]:
+    typo = find_typo(" and ".join(terms))
+    if typo is not None and typo.is_likely:
+        raise typo.error
     wanted = compile_filter(" and ".join(terms), Decoder(topic), time.time_ns() // 1_000_000)
     return (lambda record: True) if wanted is None else wanted.test
 

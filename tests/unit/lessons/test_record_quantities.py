@@ -38,6 +38,7 @@ expect: program-setting p batch.size = 16000 and program-setting p topic = t and
         ("program p faild", "'failed'"),
         ("program-setting p lingr.ms", "'linger.ms'"),
         ("records t key~(", "syntax error"),
+        ("records t length(values.items)>1", r"length\(value\.items\)"),
     ],
 )
 def test_an_error_is_found_when_the_file_is_read(text, said):
