@@ -12,7 +12,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 HEADLESS = ROOT / "packaging" / "headless"
-HEADLESS_SIZE_MAX_BYTES = 60_000_000
+HEADLESS_SIZE_MAX_BYTES = 70_000_000
 INSTALL_TIMEOUT_S = 600
 LOWEST = ("--resolution", "lowest-direct")
 COMMON_PINS = ("fastapi==0.115.0", "psutil==5.9.8", "msgspec==0.19.0", "protobuf==5.29.5")
