@@ -96,7 +96,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: "3.13"
-      - run: python -m pip install ../../headless
+      - run: python -m pip install "../../headless[compose]"
       - run: docker build --file ../Dockerfile --tag kafkalab ../../..
       - name: Write a record to our image's anonymous volume, and leave one service running
         run: |
