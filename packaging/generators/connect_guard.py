@@ -6,6 +6,7 @@ test can detect when the jar is out of date.
 
 from __future__ import annotations
 
+import io
 import os
 import subprocess
 import tempfile
@@ -21,15 +22,18 @@ from kafkalab.lab.java.runtime import VERSION_MIN
 def main() -> None:
     sources = sorted(guard_jar().parent.glob("*.java"))
     jars = os.pathsep.join(map(str, class_path(JavaKind.CONNECT)))
+    # The jar is built in memory, so that a failure leaves the checked-in jar unchanged.
+    built = io.BytesIO()
     with tempfile.TemporaryDirectory() as directory:
         subprocess.run(["javac", "--release", str(VERSION_MIN), "-proc:none", "-cp", jars, "-d", directory, *sources], check=True)
-        with ZipFile(guard_jar(), "w") as jar:
+        with ZipFile(built, "w") as jar:
             # ZipInfo has a fixed default timestamp, which makes the jar reproducible.
             for source in sources:
                 compiled = f"kafkalab/{source.stem}.class"
                 jar.writestr(ZipInfo(compiled), Path(directory, compiled).read_bytes())
                 jar.writestr(ZipInfo(source.name), source.read_text(encoding="utf-8"))
             jar.writestr(ZipInfo("META-INF/services/org.apache.kafka.connect.rest.ConnectRestExtension"), GUARD_CLASS)
+    guard_jar().write_bytes(built.getvalue())
 
 
 if __name__ == "__main__":

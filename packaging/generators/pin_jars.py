@@ -5,8 +5,8 @@ python packaging/generators/pin_jars.py 4.3.1
 
 from __future__ import annotations
 
+import argparse
 import hashlib
-import sys
 from pathlib import Path
 
 from tests.support.apache.maven import ARTIFACTS, REPOSITORY, resolve
@@ -25,11 +25,17 @@ def line_of(jar: Path) -> str:
 
 
 def main(version: str) -> None:
+    # Resolve all lists before writing any, so that a failure cannot leave them at different versions.
+    lists = {}
     for name, artifacts in ARTIFACTS.items():
         jars = resolve([*NEWER.get(name, ()), *(f"org.apache.kafka:{artifact}:{version}" for artifact in artifacts), LOGGER])
         head = f"# Coordinates, bytes and SHA-256. Written by: python packaging/generators/pin_jars.py {version}\n"
-        (Path(__file__).parents[2] / "resources" / "java" / f"{name}.txt").write_text(head + "".join(map(line_of, jars)))
+        lists[name] = head + "".join(map(line_of, jars))
+    for name, text in lists.items():
+        (Path(__file__).parents[2] / "resources" / "java" / f"{name}.txt").write_text(text, encoding="utf-8", newline="\n")
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("version")
+    main(parser.parse_args().version)

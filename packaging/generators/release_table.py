@@ -5,16 +5,18 @@ python packaging/generators/release_table.py kafka-clients-2.8.2.jar kafka-clien
 
 from __future__ import annotations
 
+import argparse
 import json
 import re
-import sys
 import zipfile
-from collections.abc import Iterable
+from collections.abc import Sequence
 from pathlib import Path
 
-from kafkalab.engine.protocol import apis
+from kafkalab.engine.protocol import release_table
 from kafkalab.engine.protocol.apis import served
 
+TABLE = Path(release_table.__file__)
+_JAR_NAME = re.compile(r"kafka-clients-(\d+)\.(\d+)\.(\d+)\.jar")
 _HEAD = '''\
 """The API versions that each Kafka release supports, limited to the versions that KafkaLab implements.
 
@@ -47,10 +49,21 @@ def offered_by(jar: Path) -> dict[int, tuple[int, int]]:
     return {key: (low, high) for key, (low, high) in offered.items() if low <= high}
 
 
-def source(jars: Iterable[Path]) -> str:
-    """Generate the module's source. For each API, it lists the releases in which the supported version range changed."""
-    by_version = sorted((tuple(map(int, re.findall(r"\d+", jar.stem))), offered_by(jar)) for jar in jars)
+def version_of(jar: Path) -> tuple[int, ...]:
+    if (match := _JAR_NAME.fullmatch(jar.name)) is None:
+        raise ValueError(f"{jar} is not named like kafka-clients-4.3.1.jar.")
+    return tuple(map(int, match.groups()))
+
+
+def source(jars: Sequence[Path]) -> str:
+    """Generate the module's source. For each API, it lists the releases in which the supported version range changed.
+
+    :raises ValueError: if the table would lose one of its releases.
+    """
+    by_version = [(version_of(jar), offered_by(jar)) for jar in sorted(jars, key=version_of)]
     releases = {f"{major}.{minor}": offered for (major, minor, _), offered in by_version}
+    if missing := [release for release in (*release_table.RELEASES, *releases) if not releases.get(release)]:
+        raise ValueError(f"These releases need a kafka-clients jar with message definitions: {', '.join(dict.fromkeys(missing))}.")
     lines = []
     for spec in served(on_controller=False):
         changes: dict[str, tuple[int, int]] = {}
@@ -66,5 +79,15 @@ def source(jars: Iterable[Path]) -> str:
     return (_HEAD.format(versions=versions, releases=tuple(releases)) + "".join(lines) + tail).replace("'", '"')
 
 
+def main(arguments: Sequence[str] | None = None) -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("jars", nargs="+", type=Path)
+    try:
+        text = source(parser.parse_args(arguments).jars)
+    except (OSError, ValueError, zipfile.BadZipFile) as e:
+        parser.error(str(e))
+    TABLE.write_text(text, encoding="utf-8", newline="\n")
+
+
 if __name__ == "__main__":
-    Path(apis.__file__).with_name("release_table.py").write_text(source(map(Path, sys.argv[1:])), encoding="utf-8")
+    main()
