@@ -3,6 +3,7 @@
 import json
 import re
 import threading
+import time
 from bisect import bisect_left
 from contextlib import closing, contextmanager
 
@@ -27,6 +28,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from tests.support.clients.copy_samples import contents, read_topic, write_samples
+from tests.support.kills import kills
 from tests.support.thorough import thorough
 from tests.support.waiting import WAIT_S, wait_for
 
@@ -440,6 +442,26 @@ def test_temporary_configs_are_restored_after_a_failure_and_after_a_kill(pair, m
         pair.copy("relaxed")
     assert pair.overrides("relaxed").keys() > chosen.keys()
     assert pair.copy("relaxed").is_complete and pair.overrides("relaxed") == chosen
+
+
+def test_a_copy_that_is_killed_before_any_step_is_completed_by_a_second_run(pair, tmp_path):
+    for kill in kills(tmp_path):
+        topic = f"killed-{kill.folder.name}"
+        pair.source.create_topic(topic, 1, 1)
+        write_first(pair.here, topic, build_batch([Record(0, int(time.time() * 1000), b"key", b"%d" % number) for number in range(3)]))
+        commit_offsets(pair.here, topic, {TopicPartition(topic, 0): Committed(2)})
+        plan = pair.plan(topic, groups=[topic])
+        with kill:
+            kill.arm()
+            run_copy(plan)
+        # Without saved progress, nothing proves that the copy created the topic, so the user has to allow copying into it.
+        is_unproven = bool(pair.plan(topic).problems)
+        if is_unproven:
+            assert pair.numbers(topic) == []
+        assert pair.copy(topic, groups=[topic], into_existing=is_unproven).is_complete
+        assert pair.numbers(topic) == [0, 1, 2]
+        assert pair.overrides(topic) == {"retention.ms": "720000000"}
+        assert committed_offsets(pair.there, topic) == {TopicPartition(topic, 0): Committed(2)}
 
 
 def test_a_target_that_forbids_config_changes_replaces_timestamps_only_on_request(pair):
