@@ -7,7 +7,7 @@ import sys
 import threading
 import time
 from collections.abc import Collection, Mapping, Sequence
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
@@ -157,10 +157,11 @@ class AppDemo(Workload):
             self._end()
 
     def _delete_own_data(self, added_groups: Collection[str], added_clients: Collection[str]) -> None:
-        state = self._store.state
-        topic = next((topic.name for topic in self._cluster.describe().topics.values() if topic.topic_id == state.topic_id), "")
         try:
-            with self._client(STOP_TIMEOUT_S) as client:
+            with self._client(STOP_TIMEOUT_S) as client, closing(TopicIds(client, self._hub)) as topics:
+                self._recover_topic(client, topics)
+                state = self._store.state
+                topic = next((name for name, topic_id in topics.current().items() if topic_id == state.topic_id), "")
                 for group in sorted({state.group_id, state.analytics_group_id, *added_groups} - {""}):
                     delete_own_group(client, group, {*CLIENT_IDS, *added_clients}, topic)
         except ClientError as e:
@@ -179,7 +180,6 @@ class AppDemo(Workload):
         if not self._store.state.broker_ids:
             self._store.update(broker_ids=broker_ids(self._cluster.describe()))
         if topic_id == self._created_topic_id:
-            self._store.update(expiring_topic_id=topic_id)
             self._earlier_ends = {}
         elif not self._topic_name and (topic := build_topic_snapshot(name, self._cluster.hub.topic_levels(name))) is not None:
             ends = {each.partition: max(each.log_end_offsets.values(), default=sys.maxsize) for each in topic.partitions}

@@ -10,13 +10,14 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 
 from kafkalab.client.client import KafkaClient
-from kafkalab.client.configs import broker_value
+from kafkalab.client.configs import broker_value, has_own_values
 from kafkalab.client.coordinators import ask_coordinator
 from kafkalab.client.errors import BrokerError, ClientError
 from kafkalab.client.group_descriptions import list_groups
 from kafkalab.client.groups import delete_offsets, fetch_offsets, members_of
+from kafkalab.client.offsets import log_ranges, partitions_of
 from kafkalab.client.partition_requests import checked
-from kafkalab.client.topics import creation_request
+from kafkalab.client.topics import creation_request, retry_on_new
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
@@ -74,18 +75,41 @@ def claim_topic(
 ) -> tuple[str, str]:
     """Return the name and id of the demo topic. If there is no demo topic yet, create it with an unused name and ``config``."""
     existing = topics.current()
+    recover_topic(client, existing, store, config or {})
     for name, topic_id in existing.items():
         if topic_id == store.state.topic_id:
             return name, topic_id
     name = free_name(stem, existing.__contains__)
+    store.update(requested_topic=name)
     topic_id = create_sample_topic(client, topics, name, partitions, config)
-    store.update(topic_id=topic_id)
+    _note_created(store, topic_id, config or {})
     return name, topic_id
 
 
+def recover_topic(client: KafkaClient, topic_ids: Mapping[str, str], store: TrafficStore, config: Mapping[str, str]) -> None:
+    """Save the id of a demo topic whose creation was interrupted by a kill or a lost response.
+
+    The user may have created a topic with that name instead. The topic therefore counts as the demo's only if it has the demo's unusual
+    ``config`` and has never held a record.
+    """
+    name = store.state.requested_topic
+    if name not in topic_ids:
+        return
+    logs = retry_on_new(client, lambda: log_ranges(client, partitions_of(client, name)))
+    is_unused = all(log.stop == 0 for log in logs.values())
+    if config and is_unused and client.retry(lambda: has_own_values(client, name, config)):
+        _note_created(store, topic_ids[name], config)
+    else:
+        store.update(requested_topic="")
+
+
+def _note_created(store: TrafficStore, topic_id: str, config: Mapping[str, str]) -> None:
+    store.update(topic_id=topic_id, expiring_topic_id=topic_id if "retention.ms" in config else "", requested_topic="")
+
+
 def create_sample_topic(client: KafkaClient, topics: TopicIds, name: str, partitions: int, config: Mapping[str, str] | None = None) -> str:
-    """Create a topic and return its id. The request is not retried, because only a successful response proves that this client created the
-    topic.
+    """Create a topic and return its id. The request is not retried, because a topic that already exists may be the
+    user's.
     """
     body = creation_request(client, name, partitions, -1, {**_topic_config(client), **(config or {})})
     created = checked(client.send(client.controller(), ApiKey.CREATE_TOPICS, body).topics[0])

@@ -30,6 +30,7 @@ from kafkalab.workload.ownership import (
     claim_topic,
     create_sample_topic,
     has_user_data,
+    recover_topic,
     remove_stale_offsets,
 )
 from kafkalab.workload.programs.consumer import RunningConsumer
@@ -162,6 +163,7 @@ class Workload:
         """Start the demo traffic unless the user has turned it off or the cluster contains user data. Blocks until the cluster responds."""
         try:
             with self._client(ADMIN_TIMEOUT_S) as client, closing(TopicIds(client, self._hub)) as topics:
+                self._recover_topic(client, topics)
                 if has_user_data(client, topics, self._store.state):
                     return
         except ClientError as e:
@@ -265,6 +267,10 @@ class Workload:
     def _topic_config(self) -> Mapping[str, str]:
         """Return additional configs for a demo topic that has to be created."""
         return {}
+
+    def _recover_topic(self, client: KafkaClient, topics: TopicIds) -> None:
+        with self._claiming:
+            recover_topic(client, topics.current(), self._store, self._topic_config())
 
     def _client(self, timeout_s: float) -> KafkaClient:
         return KafkaClient(

@@ -31,6 +31,7 @@ class TrafficState:
     analytics_group_id: str = ""  # absent in files written by earlier releases, like the fields below
     expiring_topic_id: str = ""  # the demo topic that was created with a short retention time
     broker_ids: tuple[int, ...] = ()  # the brokers that the cluster had when the app first ran the demo
+    requested_topic: str = ""  # the name of a demo topic whose creation has been requested, until its id is known
 
 
 def read_traffic_state(folder: Path) -> TrafficState | None:
@@ -44,10 +45,11 @@ def read_traffic_state(folder: Path) -> TrafficState | None:
             analytics_group_id = data.get("analytics_group_id", "")
             expiring_topic_id = data.get("expiring_topic_id", "")
             broker_ids = data.get("broker_ids", [])
-            has_texts = isinstance(analytics_group_id, str) and isinstance(expiring_topic_id, str)
+            requested_topic = data.get("requested_topic", "")
+            has_texts = all(isinstance(text, str) for text in (analytics_group_id, expiring_topic_id, requested_topic))
             has_ids = isinstance(broker_ids, list) and all(isinstance(broker_id, int) for broker_id in broker_ids)
             if version == FILE_VERSION and has_texts and has_ids:
-                return TrafficState(enabled, topic_id, group_id, analytics_group_id, expiring_topic_id, tuple(broker_ids))
+                return TrafficState(enabled, topic_id, group_id, analytics_group_id, expiring_topic_id, tuple(broker_ids), requested_topic)
     return None
 
 
