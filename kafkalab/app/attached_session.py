@@ -23,7 +23,8 @@ class AttachedSession(Session):
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings) -> None:
         entry = switcher.current
         attachment, reader = Attachment(entry.address, entry.is_read_only, entry.properties_file), DeferredReader()
-        cluster, host = AttachedModel(attachment), AttachedHost(attachment, reader)
+        cluster = AttachedModel(attachment)
+        host = AttachedHost(attachment, reader, switcher.library.configs_file(entry))
         super().__init__(app, switcher, settings, cluster, CommandGateway(host, node_name=cluster.node_name), reader)
         self.host = host
         AttachedWindow(self.window.context, cluster).first_contact.connect(self._opened)

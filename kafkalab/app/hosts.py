@@ -212,7 +212,8 @@ class AttachedHost(ForwardedCommands):
     reach: tuple[ListenerReach, ...] = ()
     """Always empty, because a client cannot determine which machines can reach the listeners."""
 
-    def __init__(self, attachment: Attachment, reader: DeferredReader) -> None:
+    def __init__(self, attachment: Attachment, reader: DeferredReader, configs_file: Path | None = None) -> None:
+        self._configs_file = configs_file
         self._address = attachment.address
         self._properties_file = attachment.properties_file
         self._security = PLAINTEXT
@@ -247,7 +248,9 @@ class AttachedHost(ForwardedCommands):
                 self._security = ClientSecurity.of_file(self._properties_file)
                 hub = TelemetryHub()
                 self._reader.attach(hub)
-                self._cluster = AttachedCluster(self._address, hub, is_read_only=self._is_read_only, security=self._security)
+                self._cluster = AttachedCluster(
+                    self._address, hub, is_read_only=self._is_read_only, security=self._security, configs_file=self._configs_file
+                )
                 self._cluster.show(self._focus)
                 self._cluster.set_attended(self._is_attended)
 

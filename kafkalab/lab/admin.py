@@ -19,6 +19,7 @@ from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.lab.errors import HostError, RequestRejected, TaskFailed
 from kafkalab.lab.moves import ReplicaMoves
+from kafkalab.lab.temporary_configs import TemporaryConfigs
 
 CLIENT_ID: Final = "kafkalab-host"
 POLL_S: Final = 0.02
@@ -37,7 +38,8 @@ class AdminClient:
         self.security = security
         self._addresses = addresses
         self._gone = gone
-        self.moves = ReplicaMoves(lambda: self._client(addresses, ANSWER_TIMEOUT_S))
+        self.temporary_configs = TemporaryConfigs()
+        self.moves = ReplicaMoves(lambda: self._client(addresses, ANSWER_TIMEOUT_S), self.temporary_configs)
 
     def _client(self, addresses: Callable[[], Sequence[Address]], timeout_s: float) -> KafkaClient:
         return KafkaClient(

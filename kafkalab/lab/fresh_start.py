@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
-from kafkalab.client.configs import alter_topics, has_own_values, own_values, topic_values
+from kafkalab.client.configs import Changes, alter_topics, has_own_values, own_values, topic_values
 from kafkalab.client.errors import BrokerError, ClientError
 from kafkalab.client.group_descriptions import GroupListing, list_groups
 from kafkalab.client.groups import request_deletion
@@ -21,6 +21,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey
 from kafkalab.lab.admin import AdminClient
 from kafkalab.lab.commands.fresh_start import topics_to_empty, tracks_offsets
+from kafkalab.lab.data_dir.overrides_file import Owner
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.interface import ClusterInterface
 from kafkalab.lab.plan.layout import BROKER
@@ -29,6 +30,7 @@ POLICY: Final = "cleanup.policy"
 HIGH_WATERMARK: Final = -1
 LEADER_WAIT_S: Final = 5.0
 """How long to wait for a partition's leader. A topic that was just created has none for a moment."""
+_DELETABLE: Final[Changes] = {POLICY: "compact,delete"}
 _WITHOUT_MEMBERS: Final = ("Empty", "Dead")
 _WHAT: Final = translatable("Deleting all records and offsets")
 
@@ -70,6 +72,7 @@ class FreshStart:
     def run(self) -> dict[str, int]:
         """Delete everything, and return how much it was."""
         contents = self._read_contents()
+        self.repair()
         self._check_groups(contents.groups)
         try:
             self._delete(contents)
@@ -80,6 +83,14 @@ class FreshStart:
         self._cluster.clear_ledger()
         self._cluster.clear_findings()
         return contents.counts
+
+    def repair(self) -> None:
+        """Restore the cleanup policies that an interrupted run has left changed."""
+        configs = self._admin.temporary_configs
+        if topics := configs.originals([POLICY]):
+            with self._admin.task(_WHAT, self._timeout_s) as client:
+                configs.forget_outdated(client, topics, [POLICY])
+            self._restore_policies()
 
     def _read_contents(self) -> _Contents:
         self._check_brokers()
@@ -139,27 +150,31 @@ class FreshStart:
         """Add ``delete`` to the cleanup policy of compacted topics during the block, because Kafka rejects DeleteRecords without it."""
         policies = {name: values[POLICY] for name, values in topic_values(client, topics, [POLICY]).items()}
         compacted = [name for name, policy in policies.items() if "compact" in policy and "delete" not in policy]
-        originals = {name: own_values(client, name, [POLICY]).get(POLICY) for name in compacted}
+        originals: dict[Owner, Changes] = {name: {POLICY: own_values(client, name, [POLICY]).get(POLICY)} for name in compacted}
         try:
-            self._set_policies(dict.fromkeys(compacted, "compact,delete"))
+            if compacted:
+                self._admin.temporary_configs.change(client, dict.fromkeys(compacted, _DELETABLE), originals)
+                self._wait_until_applied(dict.fromkeys(compacted, _DELETABLE))
             yield
         finally:
-            self._restore_policies(originals)
+            self._restore_policies()
 
-    def _restore_policies(self, originals: Mapping[str, str | None]) -> None:
+    def _restore_policies(self) -> None:
+        configs = self._admin.temporary_configs
+        originals = {str(topic): values for topic, values in configs.originals([POLICY]).items()}
+        if not originals:
+            return
         try:
-            self._set_policies(originals)
+            # Use a separate client, which still has time after the deletion has timed out.
+            with self._admin.task(_WHAT, self._timeout_s) as client:
+                client.retry(lambda: alter_topics(client, originals))
+            self._wait_until_applied(originals)
         except HostError as e:
             text = translatable("Set cleanup.policy back to compact for these topics, because it could not be restored: {topics}.")
             raise HostError(joined((e, text.format(topics=", ".join(originals))), "\n")) from e
+        configs.forget(originals, [POLICY])
 
-    def _set_policies(self, policies: Mapping[str, str | None]) -> None:
-        """Change the policies with a separate client, which still has time to restore them after the deletion has timed out."""
-        if not policies:
-            return
-        changes = {name: {POLICY: policy} for name, policy in policies.items()}
-        with self._admin.task(_WHAT, self._timeout_s) as client:
-            client.retry(lambda: alter_topics(client, changes))
+    def _wait_until_applied(self, changes: Mapping[str, Changes]) -> None:
         self._admin.wait_until_applied(
             _WHAT, lambda broker: all(has_own_values(broker, name, change) for name, change in changes.items()), self._timeout_s
         )

@@ -28,11 +28,14 @@ from kafkalab.client.reassignments import (
 )
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
+from kafkalab.lab.data_dir.overrides_file import Owner
+from kafkalab.lab.temporary_configs import TemporaryConfigs
 
 WAIT_INTERVAL_S: Final = 0.1
 WATCH_INTERVAL_S: Final = 0.5
 STALE_S: Final = 5.0
 """How long a broker may keep reporting the old value after a config change."""
+_THROTTLES: Final = (*THROTTLED_REPLICAS, *THROTTLED_RATES)
 
 
 class ReplicaMoves:
@@ -40,8 +43,9 @@ class ReplicaMoves:
     The thread runs only while throttles remain.
     """
 
-    def __init__(self, connect: Callable[[], KafkaClient]) -> None:
+    def __init__(self, connect: Callable[[], KafkaClient], configs: TemporaryConfigs | None = None) -> None:
         self._connect = connect
+        self._configs = configs or TemporaryConfigs()
         self._lock = threading.Lock()
         """Held while setting a throttle and starting the corresponding reassignment. Without this lock, the monitoring thread could run
         between the two steps and remove the throttle as unused.
@@ -49,9 +53,15 @@ class ReplicaMoves:
         self._topics: dict[str, Changes] = {}
         self._brokers: dict[int, Changes] = {}
         """For each throttled topic or broker, the config changes needed to remove the throttle."""
-        self._restored: dict[str | int, tuple[float, Changes]] = {}
+        self._restored: dict[Owner, tuple[float, Changes]] = {}
         """The time and values of the most recent config restore, keyed by topic or broker."""
         self._is_watched = False
+
+    def resume(self) -> None:
+        """Remove the throttles that an earlier run has left, as soon as their reassignments have finished."""
+        if self._configs.originals(_THROTTLES):
+            with self._lock:
+                self._start_watching()
 
     def start(self, client: KafkaClient, plan: Plan, bytes_per_second: int | None) -> None:
         """Start the reassignments in ``plan``."""
@@ -101,17 +111,36 @@ class ReplicaMoves:
         in_service = client.retry(lambda: client.metadata(())).brokers.keys()
         brokers = in_service & {broker for move in moves.values() for broker in (*move.sources, *move.adding)}
         settings = throttled_replicas(moves)
-        rates = {broker: self._current_configs(client, broker, THROTTLED_RATES) for broker in brokers - self._brokers.keys()}
-        self._topics |= {topic: self._current_configs(client, topic, THROTTLED_REPLICAS) for topic in settings.keys() - self._topics.keys()}
+        self._adopt_leftovers(client)
+        rates = {broker: self._originals(client, broker, THROTTLED_RATES, self._brokers.get(broker, {})) for broker in brokers}
+        self._topics |= {topic: self._originals(client, topic, THROTTLED_REPLICAS, self._topics.get(topic, {})) for topic in settings}
         self._brokers |= rates
-        if not self._is_watched:
-            self._is_watched = True
-            threading.Thread(target=self._watch, name="kafkalab-throttles", daemon=True).start()
-        for broker in brokers:
-            client.retry(partial(alter_broker, client, broker, dict.fromkeys(THROTTLED_RATES, str(bytes_per_second))))
-        client.retry(lambda: alter_topics(client, settings))
+        self._start_watching()
+        changes: dict[Owner, Changes] = {broker: dict.fromkeys(THROTTLED_RATES, str(bytes_per_second)) for broker in brokers}
+        changes.update(settings.items())
+        self._configs.change(client, changes, dict([*self._topics.items(), *self._brokers.items()]))
 
-    def _current_configs(self, client: KafkaClient, owner: str | int, names: Sequence[str]) -> Changes:
+    def _adopt_leftovers(self, client: KafkaClient) -> None:
+        """Take over the throttles of an earlier run. The throttle of a broker that is offline stays saved for later."""
+        leftovers = self._configs.originals(_THROTTLES).keys() - {*self._topics, *self._brokers}
+        if not leftovers:
+            return
+        online = client.retry(lambda: client.metadata(())).brokers
+        reachable = {owner for owner in leftovers if isinstance(owner, str) or owner in online}
+        self._configs.forget_outdated(client, reachable, _THROTTLES)
+        for owner, originals in self._configs.originals(_THROTTLES).items():
+            if owner not in reachable:
+                continue
+            if isinstance(owner, str):
+                self._topics[owner] = originals
+            else:
+                self._brokers[owner] = originals
+
+    def _originals(self, client: KafkaClient, owner: Owner, names: Sequence[str], known: Changes) -> Changes:
+        """Add the current values of the configs whose original values are not known yet."""
+        return known if known.keys() >= set(names) else {**self._current_configs(client, owner, names), **known}
+
+    def _current_configs(self, client: KafkaClient, owner: Owner, names: Sequence[str]) -> Changes:
         """Read the current values of these topic or broker configs. Return them as config changes that can be applied later to restore the
         values.
         """
@@ -135,6 +164,7 @@ class ReplicaMoves:
 
     def _remove_finished_throttles(self, client: KafkaClient) -> None:
         with self._lock:
+            self._adopt_leftovers(client)
             if self._topics or self._brokers:
                 client.retry(partial(self._remove_throttles, client, moving={partition.topic for partition in list_moves(client)}))
 
@@ -142,6 +172,7 @@ class ReplicaMoves:
         if ended := self._topics.keys() - moving:
             existing = topic_values(client, ended, THROTTLED_REPLICAS)
             alter_topics(client, {topic: self._topics[topic] for topic in existing})
+            self._configs.forget(ended, THROTTLED_REPLICAS)
             for topic in ended:
                 self._restored[topic] = time.monotonic(), self._topics.pop(topic)
         # Restore the broker configs only after all reassignments have finished. A broker's throttle rate is shared by all reassignments,
@@ -150,7 +181,13 @@ class ReplicaMoves:
             # This config change must be sent to the broker itself. If the broker is down, the monitoring thread retries later.
             with suppress(ConnectionFailed):
                 alter_broker(client, broker, self._brokers[broker])
+                self._configs.forget([broker], THROTTLED_RATES)
                 self._restored[broker] = time.monotonic(), self._brokers.pop(broker)
+
+    def _start_watching(self) -> None:
+        if not self._is_watched:
+            self._is_watched = True
+            threading.Thread(target=self._watch, name="kafkalab-throttles", daemon=True).start()
 
     def _watch(self) -> None:
         with self._connect() as client, suppress(Cancelled):
@@ -158,7 +195,7 @@ class ReplicaMoves:
                 client.pause(WATCH_INTERVAL_S)
                 with suppress(ClientError):
                     self._remove_finished_throttles(client)
-                with self._lock:
-                    if not self._topics and not self._brokers:
-                        self._is_watched = False
-                        return
+                    with self._lock:
+                        if not self._topics and not self._brokers:
+                            self._is_watched = False
+                            return

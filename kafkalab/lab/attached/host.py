@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Mapping
+from pathlib import Path
 from typing import Any, Final
 
 from kafkalab.analysis.trace.activity import with_activity
@@ -57,10 +58,13 @@ def probe(address: str, cancel: threading.Event | None = None, security: ClientS
 class AttachedCluster(ClientCommands):
     """An external cluster whose state is published to the telemetry hub until :meth:`close` is called.
 
+    :param configs_file: where to save the original values of the configs that a throttle changes.
     :raises HostError: if the address is invalid.
     """
 
-    def __init__(self, address: str, hub: TelemetryHub, *, is_read_only: bool, security: ClientSecurity = PLAINTEXT) -> None:
+    def __init__(
+        self, address: str, hub: TelemetryHub, *, is_read_only: bool, security: ClientSecurity = PLAINTEXT, configs_file: Path | None = None
+    ) -> None:
         try:
             self._bootstrap = parse_bootstrap_servers(address)
         except ClientError as e:
@@ -82,6 +86,9 @@ class AttachedCluster(ClientCommands):
         )
         self._statuses.start(self._poller.client, lambda: self._poller.is_attended)
         self._poller.start()
+        if configs_file is not None and not is_read_only:
+            self._admin.temporary_configs.open(configs_file)
+            self._admin.moves.resume()
 
     @property
     def bootstrap_servers(self) -> str:

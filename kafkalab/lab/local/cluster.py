@@ -35,6 +35,7 @@ from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.lab.admin import AdminClient
 from kafkalab.lab.command import BY_YOU
+from kafkalab.lab.data_dir import overrides_file
 from kafkalab.lab.data_dir.absent_brokers import find_absent_brokers
 from kafkalab.lab.data_dir.kafka_folder import keeping_records
 from kafkalab.lab.errors import ClusterStartError, HostError
@@ -130,6 +131,8 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         self._admin = AdminClient(self._reachable_brokers, self._closing)
         self._removing = threading.Lock()
         """Serializes broker removals. If two brokers were removed concurrently, each could receive the other's replicas."""
+        self._changing_quorum = threading.Lock()
+        """Serializes changes to the quorum. A controller that is still being added would look as if its addition had been interrupted."""
         self._deleting_all = threading.Lock()
         """Serializes ``delete_all_records``. A concurrent call could take a temporary cleanup policy for the original."""
         self._old_switch_interval: float | None = None
@@ -206,6 +209,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         self._users_to_make, self._access_to_make = {}, AccessSetup()
         create_missing(self, self._topics_to_make)
         self._topics_to_make = ()
+        self._restore_temporary_configs(deadline)
         changed = set(self._settings).union(*(node.config for node in self._options.nodes))
         ready_at = write_test_record(self._admin, self._supervisor, changed, deadline)
         self._note_ready(deadline)
@@ -339,6 +343,22 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         with self._deleting_all:
             return fresh_start.count() if dry_run else fresh_start.run()
 
+    def _restore_temporary_configs(self, deadline: float) -> None:
+        """Restore the configs that an interrupted command has left changed."""
+        if self._admin.temporary_configs.is_empty:
+            return
+        from kafkalab.lab.fresh_start import FreshStart
+
+        self._admin.moves.resume()
+        # A deletion that is running restores the policies itself.
+        if self._deleting_all.acquire(blocking=False):
+            try:
+                FreshStart(self, self.hub, self._admin, seconds_left(deadline)).repair()
+            except HostError as e:
+                _log.warning("could not restore the cleanup policies that an interrupted deletion changed: %s", e)
+            finally:
+                self._deleting_all.release()
+
     def _java_surroundings(self) -> JavaSurroundings:
         from kafkalab.lab.java.supervisor import JavaSurroundings
 
@@ -430,6 +450,8 @@ class BaseCluster(RecordedCommands, ClusterInterface):
             relay=options.relay,
         )
         self._prepare_security(data_dir, cluster)
+        if self._options.data_dir is not None:
+            self._admin.temporary_configs.open(data_dir / overrides_file.FILE_NAME)
         if options.identify_processes:
             # The names last for one run, so they are not stored in a directory that is kept.
             self._names_dir = (self._directories.make_temporary() if options.data_dir else data_dir) / "application-names"

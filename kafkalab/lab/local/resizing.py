@@ -6,7 +6,8 @@ import logging
 import time
 from collections.abc import Callable
 
-from kafkalab.client.quorum import add_voter, let_voters_change, remove_voter, unregister_controller
+from kafkalab.client.quorum import add_voter, describe_quorum, let_voters_change, remove_voter, unregister_controller
+from kafkalab.client.reassignments import THROTTLED_RATES
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.zookeeper import ZnodeKey
@@ -22,6 +23,7 @@ from kafkalab.lab.plan.layout import (
     CONTROLLER,
     ClusterPlan,
     NodePlan,
+    remembered_plan,
     with_broker,
     with_controller,
     with_quorum,
@@ -36,6 +38,7 @@ class ResizableCluster(BaseCluster):
     """A cluster whose nodes can be added and removed while it runs."""
 
     def _prepare_services(self, cluster: ClusterPlan) -> None:
+        self._delete_removed_brokers()
         if self._options.zookeeper:
             self._prepare_migration()
 
@@ -73,12 +76,19 @@ class ResizableCluster(BaseCluster):
             removal = BrokerRemoval(node_id, self._supervisor, self._admin, self.hub, self._wait_for_levels, timeout)
             removal.check(self._settings)
             removal.run()
-            folder = self._supervisor.node(node_id).spec.data_dir
             self._remove_from_layout(node_id)
-            try:
-                delete_node_files(folder)
-            except OSError as e:
-                _log.warning("could not delete all files of removed broker %s: %s", node_id, e)
+            self._admin.temporary_configs.forget([node_id], THROTTLED_RATES)
+            self._delete_removed_brokers()
+
+    def _delete_removed_brokers(self) -> None:
+        """Delete the files of all removed brokers, including any that an interrupted removal has left."""
+        known = remembered_plan(self.data_dir) or self._planned()
+        for node in known.nodes:
+            if node.has_left and node.roles == {BROKER}:
+                try:
+                    delete_node_files(self.data_dir / node.directory_name)
+                except OSError as e:
+                    _log.warning("could not delete all files of removed broker %s: %s", node.node_id, e)
 
     def _check_can_add_node(self) -> None:
         if self._planned().is_left_by_kafka:
@@ -154,21 +164,26 @@ class ResizableCluster(BaseCluster):
     def _add_controller(self, timeout: float) -> int:
         """Start an additional controller, make it a voter once it has caught up with the metadata log, and return its id.
 
-        A static quorum is first upgraded to a dynamic quorum (kraft.version 1). This upgrade cannot be undone.
+        A static quorum is first upgraded to a dynamic quorum (kraft.version 1). This upgrade cannot be undone. If an earlier call was
+        interrupted before its controller became a voter, that controller is used.
 
         :raises HostError: if the controller could not be added before the timeout.
         """
         self._check_can_add_node()
         self._check_kraft_mode()
         deadline = time.monotonic() + timeout
-        with self._admin.task(translatable("Upgrading kraft.version"), timeout) as client:
-            let_voters_change(client)
-        added = self._start_added(lambda cluster: with_controller(self.data_dir, cluster))
-        assert added.controller_listener is not None
-        with self._admin.task(
-            translatable("Adding controller {node_id}").format(node_id=added.node_id), max(1.0, seconds_left(deadline))
-        ) as client:
-            add_voter(client, added.node_id, added.controller_listener.local_address)
+        with self._changing_quorum:
+            voters = self._prepare_quorum(timeout)
+            added = next((node for node in self._planned().controllers if node.has_joined and node.node_id not in voters), None)
+            if added is None:
+                added = self._start_added(lambda cluster: with_controller(self.data_dir, cluster))
+            elif self._supervisor.is_down(added.node_id):
+                self._supervisor.start(added.node_id)
+            assert added.controller_listener is not None
+            with self._admin.task(
+                translatable("Adding controller {node_id}").format(node_id=added.node_id), max(1.0, seconds_left(deadline))
+            ) as client:
+                add_voter(client, added.node_id, added.controller_listener.local_address)
         return added.node_id
 
     def _remove_controller(self, node_id: int, timeout: float) -> None:
@@ -185,13 +200,24 @@ class ResizableCluster(BaseCluster):
                     )
                 )
         self._check_kraft_mode()
+        what = translatable("Removing controller {node_id}").format(node_id=node_id)
+        with self._changing_quorum:
+            if node_id in self._prepare_quorum(timeout):
+                with self._admin.task(what, timeout) as client:
+                    remove_voter(client, node_id)
+            if not self._supervisor.is_down(node_id):
+                self.stop(node_id)
+            with self._admin.task(what, timeout) as client:
+                unregister_controller(client, node_id)
+            # The layout changes last, so that the command can be repeated after an interruption.
+            self._remove_from_layout(node_id)
+
+    def _prepare_quorum(self, timeout: float) -> set[int]:
+        """Make the quorum dynamic, and return the ids of its voters."""
         with self._admin.task(translatable("Upgrading kraft.version"), timeout) as client:
             let_voters_change(client)
-        with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
-            remove_voter(client, node_id)
-        self._remove_from_layout(node_id)
-        with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
-            unregister_controller(client, node_id)
+            quorum, _ = describe_quorum(client)
+        return {voter.replica_id for voter in quorum.current_voters}
 
     def _check_kraft_mode(self) -> None:
         if self._planned().zookeepers:

@@ -11,6 +11,7 @@ import itertools
 import os
 import re
 import secrets
+import shutil
 import tempfile
 import time
 from collections.abc import Iterable
@@ -26,6 +27,8 @@ from kafkalab.client.metadata import parse_bootstrap_servers
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
+from kafkalab.lab.data_dir.overrides_file import delete_overrides
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan.listeners import DEFAULT_PORT
@@ -38,6 +41,8 @@ NAME_LENGTH_MAX: Final = 80
 SLUG_LENGTH_MAX: Final = 20
 """The maximum length of the file name derived from a cluster's name. It is short because of the path length limit on Windows."""
 _CLUSTERS: Final = "clusters"
+_COPYING: Final = ".kafkalab-copying"
+"""The suffix of the lock file beside a directory that is being filled with a copy."""
 _NOT_AN_ENTRY: Final = translatable("{path} is not a valid saved cluster: {reason}. Fix or delete the file.")
 
 
@@ -203,8 +208,28 @@ class Library:
             return self.attach(name, entry.address, is_read_only=entry.is_read_only, properties_file=entry.properties_file)
         copy = self._new(name, entry.options, entry.preset)
         assert entry.folder is not None and copy.folder is not None
-        copy_cluster(entry.folder, copy.folder, progress)
-        return self.save(copy)
+        self._delete_unfinished_copies()
+        self._folders.mkdir(parents=True, exist_ok=True)
+        lock = DirLock(self._folders, file_name=copy.key + _COPYING)
+        try:
+            copy_cluster(entry.folder, copy.folder, progress)
+            return self.save(copy)
+        finally:
+            lock.release()
+            self._delete_unfinished_copies()
+
+    def _delete_unfinished_copies(self) -> None:
+        """Delete the directories of copies that were interrupted before they got an entry."""
+        for path in list(self._folders.glob(f"?*{_COPYING}")):
+            key = path.name.removesuffix(_COPYING)
+            folder = self._folder_for(key)
+            # A copy that is still running holds the lock. After an error, the lock file stays for another attempt.
+            with suppress(DirLocked, OSError):
+                DirLock(self._folders, file_name=path.name).release()
+                is_saved = (self._directory / f"{key}.json").exists() or self._in_folder(folder) is not None
+                if not is_saved and folder.exists() and DirLock.holder(folder) is None:
+                    shutil.rmtree(folder)
+                path.unlink()
 
     def delete(self, entry: SavedCluster, *, with_files: bool) -> bool:
         """Remove a saved cluster. The default cluster always stays in the list.
@@ -214,6 +239,7 @@ class Library:
         :raises HostError: if the files to delete are in use or were not created by KafkaLab.
         """
         is_left = with_files and entry.folder is not None and delete_cluster(entry.folder)
+        delete_overrides(self.configs_file(entry))
         self._path(entry).unlink(missing_ok=True)
         return is_left
 
@@ -222,6 +248,7 @@ class Library:
 
         Returns a message for each cluster whose data was not deleted.
         """
+        self._delete_unfinished_copies()
         entries, problems = self.read()
         for entry in entries:
             try:
@@ -275,6 +302,10 @@ class Library:
         finally:
             Path(temporary).unlink(missing_ok=True)
         return entry
+
+    def configs_file(self, entry: SavedCluster) -> Path:
+        """The file for the temporary configs of an external cluster, which has no data directory."""
+        return self._directory / f"{entry.key}.temporary-configs"
 
     def has_made(self, entry: SavedCluster) -> bool:
         """Whether the cluster's directory was chosen by KafkaLab rather than the user."""
