@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from contextlib import closing
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -31,8 +30,12 @@ POLICY = "cleanup.policy"
 USERS_RATE = {"leader.replication.throttled.rate": "70000000"}
 
 
-def cluster(folder: Path, brokers: int = 1, controllers: int = 1, **options: Any) -> Lab:
-    return Lab(brokers, controllers, data_dir=folder, config=CONFIG, **options)
+def cluster(folder: Path, brokers: int = 1, controllers: int = 1) -> Lab:
+    return Lab(brokers, controllers, data_dir=folder, config=CONFIG)
+
+
+def on_zookeeper(folder: Path) -> Lab:
+    return Lab(1, 1, zookeeper=1, data_dir=folder)
 
 
 def overrides(lab: Lab, owner: str | int, *names: str) -> dict[str, str | None]:
@@ -163,27 +166,29 @@ def test_removing_a_controller(tmp_path: Path) -> None:
 
 
 @pytest.mark.thorough
+@pytest.mark.expects_warnings  # A broker that stopped without a controller waits for its old session.
 def test_a_migration(tmp_path: Path) -> None:
     for kill in kills(tmp_path):
-        with kill, cluster(kill.folder, zookeeper=1) as lab:
+        with kill, on_zookeeper(kill.folder) as lab:
             fill(lab)
             kill.arm()
             lab.migrate_to_kraft()
-        with cluster(kill.folder, zookeeper=1) as lab:
+        with on_zookeeper(kill.folder) as lab:
             lab.migrate_to_kraft()
             assert lab.zookeeper_ids == ()
             assert values(lab, "stock") == [b"7"]
 
 
 @pytest.mark.thorough
+@pytest.mark.expects_warnings  # A broker that stopped without a controller waits for its old session.
 def test_a_rollback(tmp_path: Path) -> None:
     for kill in kills(tmp_path):
-        with kill, cluster(kill.folder, zookeeper=1) as lab:
+        with kill, on_zookeeper(kill.folder) as lab:
             lab.migrate_to_kraft("brokers")
             fill(lab)
             kill.arm()
             lab.roll_back_migration()
-        with cluster(kill.folder, zookeeper=1) as lab:
+        with on_zookeeper(kill.folder) as lab:
             lab.roll_back_migration()
             assert lab.controller_ids == ()
             lab.migrate_to_kraft()
