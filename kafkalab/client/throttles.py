@@ -44,7 +44,7 @@ class Throttles:
 
         :raises Throttled: if the remaining throttle time exceeds the maximum wait. The error is raised immediately.
         """
-        if (left_s := self.left_s(address)) > self._wait_max_s:
+        if (left_s := self.left_s(address)) > max(0.0, self._wait_max_s):
             text = translatable("This client is throttled by a quota. {address} will accept the next request in {seconds} s.")
             raise Throttled(text.format(address=address_text(*address), seconds=math.ceil(left_s)))
         self._wait(address, is_cancelled, self._on_throttle)

@@ -10,6 +10,7 @@ import pytest
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, Throttled
+from kafkalab.client.throttles import Throttles
 from kafkalab.client.topics import create_topic
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -107,3 +108,9 @@ def test_the_producer_waits_beyond_the_timeout_with_no_record_in_doubt() -> None
         with pytest.raises(Cancelled):
             sending.run(client)
     assert (told, sending.producer.acknowledged, sending.producer.in_doubt) == ([Throttled], 1, 0)
+
+
+def test_a_client_whose_time_has_run_out_is_not_reported_as_throttled() -> None:
+    waits: list[Throttled] = []
+    Throttles(-1.0, waits.append).wait(("localhost", 9092), lambda: False)
+    assert waits == []
