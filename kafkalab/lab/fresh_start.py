@@ -21,9 +21,9 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey
 from kafkalab.lab.admin import AdminClient
 from kafkalab.lab.commands.fresh_start import topics_to_empty, tracks_offsets
-from kafkalab.lab.data_dir.overrides_file import Owner
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.interface import ClusterInterface
+from kafkalab.lab.overrides_file import Owner
 from kafkalab.lab.plan.layout import BROKER
 
 POLICY: Final = "cleanup.policy"

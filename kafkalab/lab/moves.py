@@ -28,7 +28,7 @@ from kafkalab.client.reassignments import (
 )
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.data_dir.overrides_file import Owner
+from kafkalab.lab.overrides_file import Owner
 from kafkalab.lab.temporary_configs import TemporaryConfigs
 
 WAIT_INTERVAL_S: Final = 0.1

@@ -15,7 +15,7 @@ from typing import Final
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import Changes, alter_broker, alter_topics, own_values
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.lab.data_dir.overrides_file import Override, Owner, read_overrides, write_overrides
+from kafkalab.lab.overrides_file import Override, Owner, read_overrides, write_overrides
 
 _log = logging.getLogger(__name__)
 

@@ -33,9 +33,9 @@ from kafkalab.engine.telemetry.events import BrokersAbsent, Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.voice import Voice
+from kafkalab.lab import overrides_file
 from kafkalab.lab.admin import AdminClient
 from kafkalab.lab.command import BY_YOU
-from kafkalab.lab.data_dir import overrides_file
 from kafkalab.lab.data_dir.absent_brokers import find_absent_brokers
 from kafkalab.lab.data_dir.kafka_folder import keeping_records
 from kafkalab.lab.errors import ClusterStartError, HostError

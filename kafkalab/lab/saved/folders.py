@@ -16,7 +16,7 @@ from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock, DirLocked
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
-from kafkalab.lab.data_dir import overrides_file
+from kafkalab.lab import overrides_file
 from kafkalab.lab.data_dir.own_files import delete_node_files, paths_of_node
 from kafkalab.lab.data_dir.project_file import copy_project, delete_project
 from kafkalab.lab.data_dir.registry_state import copy_registry_state, delete_registry_state

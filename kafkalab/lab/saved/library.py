@@ -28,9 +28,9 @@ from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
-from kafkalab.lab.data_dir.overrides_file import delete_overrides
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.overrides_file import delete_overrides
 from kafkalab.lab.plan.listeners import DEFAULT_PORT
 from kafkalab.lab.saved.entry import SavedCluster, digest_of, from_json, to_json
 from kafkalab.lab.saved.folders import Progress, copy_cluster, delete_cluster, fitted, holds_cluster

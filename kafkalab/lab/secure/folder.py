@@ -36,20 +36,15 @@ def make_private_folder(folder: Path) -> None:
     folder.chmod(0o700)
 
 
-def write_file(path: Path, content: bytes, *, is_synced: bool = False) -> None:
+def write_file(path: Path, content: bytes) -> None:
     """Write a file in the security directory. CA certificates are made world-readable, so that they can still be read when copied or
     mounted elsewhere.
-
-    :param is_synced: flush the contents to the disk before they replace the file.
     """
     if not path.exists() or path.read_bytes() != content:
         descriptor, temporary = tempfile.mkstemp(".tmp", dir=path.parent)
         try:
             with os.fdopen(descriptor, "wb") as file:
                 file.write(content)
-                if is_synced:
-                    file.flush()
-                    os.fsync(descriptor)
             Path(temporary).replace(path)
         finally:
             Path(temporary).unlink(missing_ok=True)

@@ -17,8 +17,8 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey
 from kafkalab.lab.attached.host import AttachedCluster
-from kafkalab.lab.data_dir.overrides_file import FILE_NAME
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.overrides_file import FILE_NAME
 from kafkalab.lab.saved.library import Library
 from tests.support.clients.administration import CONFIG, client_of, offsets_of
 from tests.support.kills import kills

@@ -9,7 +9,7 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.client.configs import own_values
-from kafkalab.lab.data_dir.overrides_file import FILE_NAME, Override, read_overrides, write_overrides
+from kafkalab.lab.overrides_file import FILE_NAME, Override, read_overrides, write_overrides
 from kafkalab.lab.saved.folders import copy_cluster, delete_cluster
 from tests.support.clients.administration import client_of
 

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final, Literal
 
 import msgspec
-
-from kafkalab.lab.secure.folder import write_file
 
 FILE_NAME: Final = "kafkalab-temporary-configs.json"
 
@@ -52,7 +51,12 @@ def write_overrides(path: Path, overrides: Sequence[Override]) -> None:
     if path.exists() and read_overrides(path) is None:
         raise FileExistsError(f"{path} has an unknown format and was left unchanged. Move or delete it.")
     path.parent.mkdir(parents=True, exist_ok=True)
-    write_file(path, msgspec.json.format(msgspec.json.encode(_Contents(1, overrides))) + b"\n", is_synced=True)
+    temporary = path.with_name(f".{path.name}.tmp")
+    with temporary.open("wb") as file:
+        file.write(msgspec.json.format(msgspec.json.encode(_Contents(1, overrides))) + b"\n")
+        file.flush()
+        os.fsync(file.fileno())
+    temporary.replace(path)
 
 
 def copy_overrides(source: Path, target: Path) -> None:
