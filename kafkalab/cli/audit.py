@@ -200,7 +200,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
     from kafkalab.testing.audit.auditor import audit_cases
     from kafkalab.testing.audit.instances import Interrupted
     from kafkalab.testing.audit.plans import NO_FAULT
-    from kafkalab.testing.audit.reports import case_lines
+    from kafkalab.testing.audit.reports import case_lines, closing_lines, is_folded
     from kafkalab.testing.audit.trial import ResetFailed
     from kafkalab.testing.audit.verdicts import AuditVerdict
 
@@ -231,7 +231,8 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
                 if case.verdict is AuditVerdict.FAILED:
                     selected = setup.given_name(faults[0].name if case.name == NO_FAULT else case.name)
                     case = replace(case, rerun=rerun_line(sys.argv[2 : -len(setup.command)], setup.command, selected))
-                say("\n".join(case_lines(case, report.cases)))
+                if not is_folded(case, setup.given_names):
+                    say("\n".join(case_lines(case, report.cases)))
                 report.cases.append(case)
     except Interrupted:
         report.error = "The audit was interrupted."
@@ -247,7 +248,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
     except OSError as e:
         report.error = cannot_run(setup.command, e)
         return EXIT_CANNOT_RUN
-    say(f"\n{report.summary}")
+    say("\n".join(closing_lines(report, setup.given_names)))
     if (record := setup.options.record) is not None and record.path is not None:
         from kafkalab.analysis.recording.file import path_of_part
 

@@ -42,7 +42,7 @@ MALFORMED_VALUE: Final = b'{"malformed\xff'
 
 @dataclass(frozen=True, slots=True)
 class ApplicationFault:
-    """An audit test case that disrupts the application or its input. Both callbacks receive the results of the fault-free baseline run."""
+    """An audit test case that is tailored to the application. Both callbacks receive the results of the fault-free baseline run."""
 
     name: str
     inject: Callable[[Testbed, Run], Script]
@@ -160,6 +160,7 @@ def _kill(testbed: Testbed) -> Script:
 def _restart(testbed: Testbed, description: str) -> Script:
     expire_sessions(testbed.client)
     testbed.trigger(description)
+    testbed.has_restarted_application = True
     testbed.instances.start()
     yield from wait_until(lambda: testbed.progress.resumed_ms, testbed.time_limit_s)
 

@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import replace
 
+from kafkalab.testing.audit.causes import with_cause
 from kafkalab.testing.audit.comparison import Expectation, Reference, reference_from
 from kafkalab.testing.audit.explanations import with_library_note
 from kafkalab.testing.audit.faults import AnyFault, Fault
@@ -82,7 +83,7 @@ class _Auditor:
             return Case(fault.name, AuditVerdict.NOT_APPLICABLE, obstacle)
         plan = TrialPlan(fault, api or "", baseline, reference)
         case = check_records(self._setup, plan, judge(fault, self._run(self._setup, fault.name, plan), baseline))
-        return with_library_note(case, baseline.apis)
+        return with_library_note(with_cause(case), baseline.apis)
 
     def _retry_with_endless_feed(self) -> Case:
         """Check only recovery from now on. The application may have failed because it needs more records, or cannot read text keys."""

@@ -4,9 +4,7 @@ only one request can be tested.
 
 from __future__ import annotations
 
-import time
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -14,25 +12,12 @@ from kafkalab.engine.faults.classics import ALIASES, classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule
-from kafkalab.host.cluster import READY_TIMEOUT_S, ClusterHost
-from kafkalab.lab.errors import HostError
+from kafkalab.host.cluster import ClusterHost
 from kafkalab.testing.audit.application_faults import APPLICATION_FAULTS, ApplicationFault
+from kafkalab.testing.audit.outages import OUTAGE_FEED_INTERVAL_S, Steps, kill_and_restart, restart_all
 from kafkalab.testing.audit.rejected_write import REJECTED_WRITE
 from kafkalab.testing.audit.testbed import Script, Testbed, describe_request
-
-OUTAGE_FEED_INTERVAL_S: Final = 1.0
-"""The interval between writes to the input topics while brokers restart. The records are written more slowly so that they cover more of the
-outage.
-"""
-FENCING_WAIT_S: Final = 30.0
-"""The maximum time to wait for a killed broker to be fenced. A limit is needed because the broker may also be the only controller, in which
-case it is not fenced until it restarts.
-"""
-
-Steps = Iterator[str]
-"""An iterator that advances a fault one step at a time and yields a progress message for each step. The caller monitors the application
-between steps.
-"""
+from kafkalab.testing.audit.unreplicated_write import UNREPLICATED_WRITE, UNREPLICATED_WRITE_BY_DEFAULT
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,39 +61,13 @@ class Fault:
             testbed.trigger(description, row, row.arrived_ms)
             return
         testbed.trigger(description, row, interval_s=OUTAGE_FEED_INTERVAL_S)
+        testbed.has_outage = True
         for note in self.steps(testbed.host, row.node_id):
             testbed.description = f"{description} {note}"
             yield
 
 
 AnyFault = Fault | ApplicationFault
-
-
-def _kill(host: ClusterHost, broker_id: int) -> Steps:
-    host.kill(broker_id)
-    killed_at = time.monotonic()
-    while not host.describe().node(broker_id).fenced and time.monotonic() < killed_at + FENCING_WAIT_S:
-        yield "The run ended before its partitions had a new leader."
-    note = f"Its partitions were without a leader for {time.monotonic() - killed_at:.1f} s."
-    host.restart(broker_id)
-    yield from _until_healthy(host, note)
-
-
-def _restart_all(host: ClusterHost, first_id: int) -> Steps:
-    broker_ids = sorted(host.broker_ids, key=lambda broker_id: broker_id != first_id)
-    for number, broker_id in enumerate(broker_ids, 1):
-        host.restart(broker_id)
-        yield from _until_healthy(host, f"Brokers restarted: {number} of {len(broker_ids)}.")
-
-
-def _until_healthy(host: ClusterHost, note: str) -> Steps:
-    deadline = time.monotonic() + READY_TIMEOUT_S
-    while time.monotonic() < deadline:
-        yield note
-        with suppress(HostError):
-            host.wait_until_healthy(timeout=0)
-            return
-    host.wait_until_healthy(timeout=0)
 
 
 def _classic(name: str, apis: tuple[str, ...], lack: str, strike: str, *, may_stop: bool = False) -> Fault:
@@ -127,22 +86,28 @@ FAULTS: Final = (
     _classic("fenced-producer", ("EndTxn",), "committed no transaction", "The producer was fenced before {request}.", may_stop=True),
     _classic("moved-leader", _LEADER_APIS, _NO_RECORDS, "{request} got {error}."),
     _classic("moved-coordinator", ("OffsetCommit", "EndTxn", *_HEARTBEATS), "sent no commit or heartbeat", "{request} got {error}."),
-    Fault("killed-leader", _HOLD, _LEADER_APIS, _NO_RECORDS, "Broker {broker} was killed during {request}.", _kill),
+    Fault("killed-leader", _HOLD, _LEADER_APIS, _NO_RECORDS, "Broker {broker} was killed during {request}.", kill_and_restart),
     Fault(
         "rolling-restart",
         _HOLD,
         _LEADER_APIS,
         _NO_RECORDS,
         "The rolling restart started with broker {broker}, during {request}.",
-        _restart_all,
+        restart_all,
         repeats=True,
     ),
 )
 FORMER_NAMES: Final = {name: former for former, name in ALIASES.items()}
 """The names that earlier releases used. ``--fault`` accepts them, and reports keep them beside the current names."""
-ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *APPLICATION_FAULTS, REJECTED_WRITE)
-DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, *(fault for fault in APPLICATION_FAULTS if not fault.adds_bad_record))
-"""A new fault must not be added here, because an audit that passes in one release must pass in the next."""
+ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, UNREPLICATED_WRITE, *APPLICATION_FAULTS, REJECTED_WRITE)
+DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (
+    *FAULTS,
+    UNREPLICATED_WRITE_BY_DEFAULT,
+    *(fault for fault in APPLICATION_FAULTS if not fault.adds_bad_record),
+)
+"""A correct application that passes in one release must pass in the next. A new fault may therefore be added here only if it applies just
+to applications that cannot keep the guarantee which the audit checks.
+"""
 
 
 def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_FAULTS) -> tuple[AnyFault, ...]:
@@ -156,9 +121,9 @@ def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_F
     for name in names:
         if name not in known:
             raise ValueError(f"Unknown fault {name!r}. Did you mean {nearest(name, known)}? Valid faults: {', '.join(known)}.")
-    if "default" in names:
-        names += [fault.name for fault in default]
-    return tuple(fault for fault in ALL_FAULTS if fault.name in names or "all" in names) or default
+    selected = {fault.name: fault for fault in default if "default" in names}
+    selected |= {fault.name: fault for fault in ALL_FAULTS if fault.name in names or "all" in names}
+    return tuple(selected[name] for name in known if name in selected) or default
 
 
 def given_names(texts: Iterable[str]) -> dict[str, str]:

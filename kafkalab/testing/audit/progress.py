@@ -49,6 +49,11 @@ def is_commit(row: Row) -> bool:
     return request is not None and any(entry.acknowledgement_batches for topic in request.topics for entry in topic.partitions)
 
 
+def awaits_replicas(row: Row) -> bool:
+    """Whether a Produce request has acks=all."""
+    return getattr(row.decoded_request, "acks", None) not in (0, 1)
+
+
 def work_done_by(row: Row) -> Work | None:
     """Return the kind of operation that a captured request completed. Returns None if the request failed or is not a tracked operation."""
     work = WORK_OF.get(row.api)
@@ -82,6 +87,7 @@ class Progress:
         self.transactional_ids: set[str] = set()
         self.has_acknowledged_produce = False
         self.written_topics: set[str] = set()
+        self.unsafe_acks: dict[str, int] = {}
         self.first_ms: dict[Work, float] = {}
         self.last_ms: dict[Work, float] = {}
         self.struck: Row | None = None
@@ -117,6 +123,8 @@ class Progress:
             self.transactional_ids.add(row.transactional_id)
         if row.api not in self.commit_apis and not row.error_code and is_commit(row):
             self.commit_apis.add(row.api)
+        if row.api == "Produce" and not awaits_replicas(row):
+            self.unsafe_acks.update(dict.fromkeys(row.topics, row.decoded_request.acks))
         if (work := work_done_by(row)) is None:
             return
         # For a fetch that returned no records, use the arrival time rather than the completion time. The completion time includes the

@@ -6,7 +6,7 @@ import json
 import re
 import shlex
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Final
 from xml.etree import ElementTree
@@ -20,6 +20,7 @@ from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
 
 JSON_FORMAT: Final = 1
+NAME_WIDTH: Final = 21
 OUTPUT_LINES_SHOWN: Final = 10
 OUTPUT_LINE_LENGTH_MAX: Final = 300
 SUMMARY_FIELDS: Final = ("name", "status", "status_reason", "is_certain", "lag", "is_lag_known", "library", "runs", "lines")
@@ -54,8 +55,8 @@ def case_lines(case: Case, earlier: Sequence[Case]) -> Iterator[str]:
     """Format the result of an audit test case. If the report has already explained a client problem in an earlier test case, only the
     problem's name is repeated.
     """
-    yield f"{case.name:<21}{_headline(case)}"
-    yield f"    {one_line(case.text)}"
+    yield f"{case.name:<{NAME_WIDTH}}{_headline(case)}"
+    yield from (f"    {line}" for line in _text_lines(case))
     for comparison in case.comparisons:
         if not earlier or comparison.missing or comparison is case.comparisons[-1] or comparison.action == "wrote":
             yield f"    {one_line(str(comparison))}"
@@ -69,6 +70,19 @@ def case_lines(case: Case, earlier: Sequence[Case]) -> Iterator[str]:
     for prefix, output in (("|", case.output), ("verify |", case.verify_output)):
         yield from (f"    {prefix} {line[:OUTPUT_LINE_LENGTH_MAX]}".rstrip() for line in _printable(output)[-OUTPUT_LINES_SHOWN:])
     yield from (f"    {line}" for line in _command_lines(case))
+
+
+def is_folded(case: Case, named_faults: Collection[str]) -> bool:
+    """Whether the text report gives only the name of a case, because its fault was neither run nor selected by name."""
+    return case.verdict is AuditVerdict.NOT_APPLICABLE and case.run is None and case.name not in named_faults
+
+
+def closing_lines(report: Report, named_faults: Collection[str]) -> Iterator[str]:
+    """Format the end of the text report: the folded cases, and the summary."""
+    if folded := [case.name for case in report.cases if is_folded(case, named_faults)]:
+        yield f"{AuditVerdict.NOT_APPLICABLE:<{NAME_WIDTH}}{', '.join(folded)}"
+    yield ""
+    yield report.summary
 
 
 def as_json(report: Report) -> str:
@@ -107,7 +121,7 @@ def as_junit(report: Report) -> str:
             ElementTree.SubElement(test, "failure" if case.verdict is AuditVerdict.FAILED else "skipped", message=one_line(case.text))
         lines = [
             _headline(case),
-            one_line(case.text),
+            *_text_lines(case),
             *(one_line(str(comparison)) for comparison in case.comparisons),
             *_ledger_lines(case),
         ]
@@ -136,6 +150,7 @@ def _case_fields(case: Case) -> dict[str, Any]:
         "fault": FORMER_NAMES.get(case.name, case.name),
         "verdict": case.verdict,
         "text": case.text,
+        "cause": case.cause or None,
         "recovery_s": None if case.recovery_s is None else round(case.recovery_s, 3),
         "duration_s": round(_duration_s(case), 3),
         "exit_status": case.run.status if case.run else None,
@@ -151,11 +166,22 @@ def _case_fields(case: Case) -> dict[str, Any]:
     }
 
 
+def _text_lines(case: Case) -> Iterator[str]:
+    yield one_line(case.text)
+    if case.cause:
+        yield one_line(f"cause: {case.cause}")
+
+
 def _summary_lines(case: Case) -> list[str]:
     """Format the applications' activity summaries. Detected problems (findings) are left out, because the audit report lists them
     separately.
     """
-    return [line for summary in case.applications for line in str(_in_ledger_words(summary)).splitlines()]
+    lines = []
+    for summary in map(_in_ledger_words, case.applications):
+        # The status says only that the application keeps up. Below a failure, "ok" would read as a contradiction.
+        is_misleading = summary.status == "ok" and case.verdict is AuditVerdict.FAILED
+        lines += str(replace(summary, status=None) if is_misleading else summary).splitlines()
+    return lines
 
 
 def _in_ledger_words(summary: ApplicationSummary) -> ApplicationSummary:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from kafkalab.engine.telemetry.applications import ApplicationSummary
@@ -27,6 +28,7 @@ class Strike:
     """The recurring operations that the application did not resume after the fault."""
     at_s: float | None = None
     """The time of the fault, measured from the start of the cluster."""
+    has_restarted_application: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,6 +45,8 @@ class Run:
     commit_apis: frozenset[str] = frozenset()
     has_acknowledged_produce: bool = False
     written_topics: frozenset[str] = frozenset()
+    unsafe_acks: Mapping[str, int] = field(default_factory=dict)
+    """The ``acks`` config, 0 or 1, of each topic that the application wrote without waiting for the followers."""
     steady_work: frozenset[Work] = frozenset()
     strike: Strike | None = None
     obstacle: str = ""

@@ -48,6 +48,10 @@ class Testbed:
     """True once the code that injects the fault has stopped waiting for a request to trigger it. From then on, that code must enforce its
     own timeouts.
     """
+    has_outage: bool = False
+    """Whether the fault stops a broker. Its script must then run to its end before records are read, even if the application has exited."""
+    has_restarted_application: bool = False
+    """Whether the application was killed and restarted in the middle of its work."""
     needs_current_rows: bool = False
     """Whether ``rows`` must include the requests that the brokers have not reported by themselves yet."""
     on_exit: Callable[[int], None] | None = None

@@ -47,6 +47,8 @@ class Case:
     recording: Path | None = None
     rerun: str = ""
     """The command line for rerunning a failed test case."""
+    cause: str = ""
+    """One sentence that explains why records are missing. Empty if none are."""
 
     def amended(self, verdict: AuditVerdict, reason: str) -> Case:
         """Return a copy of this test case with a new verdict, and with ``reason`` appended to its text."""

@@ -240,6 +240,7 @@ class Watch:
             commit_apis=frozenset(progress.commit_apis),
             has_acknowledged_produce=progress.has_acknowledged_produce,
             written_topics=frozenset(progress.written_topics),
+            unsafe_acks=progress.unsafe_acks,
             # If the input is finite, the application eventually goes idle, so a lack of requests is not a failure. The audit compares the
             # records instead, to determine whether processing continued after the fault.
             steady_work=frozenset() if self._feed.partitions else progress.steady_work(ended_ms),
@@ -261,7 +262,7 @@ class Watch:
         if not self._tracks_records or (is_running_baseline and self._idle_ms < self._watch_ms / 2):
             return None
         # If the fault stopped a broker, that broker must be running again before its partitions can be read.
-        if isinstance(self._fault, Fault) and self._testbed.description:
+        if self._testbed.has_outage:
             for _ in self._script:
                 self._pause()
         while self._feed.is_writing:
@@ -294,4 +295,5 @@ class Watch:
             watched_s=max(0.0, ended_ms - progress.struck_ms) / 1000,
             recovery_s=None if recovery_ms is None else recovery_ms / 1000,
             missing=self._missing_work(plan.baseline),
+            has_restarted_application=self._testbed.has_restarted_application,
         )
