@@ -18,37 +18,36 @@ def with_cause(case: Case) -> Case:
     # An uncommitted record is not lost.
     if not any(comparison.missing and comparison.action != "committed" for comparison in case.comparisons):
         return case
-    return replace(case, cause=_cause_in_brokers(case, run) or _cause_in_application(case, run, run.strike))
+    return replace(case, cause=_cause_in_brokers(case, run, run.strike) or _cause_in_application(case, run, run.strike))
 
 
-def _cause_in_brokers(case: Case, run: Run) -> str:
-    """Explain the loss of records that the application had every reason to consider written."""
-    for topic in _incomplete_outputs(case):
+def _cause_in_brokers(case: Case, run: Run, strike: Strike) -> str:
+    """Explain the loss of records that the application's client reported as written."""
+    for comparison in case.comparisons:
+        if comparison.action != "wrote" or not comparison.missing:
+            continue
+        topic = comparison.topic
+        acks = run.unsafe_acks.get(topic)
         lost = sum(writes.lost for summary in run.applications for writes in summary.writes if writes.topic == topic)
-        if lost and run.unsafe_acks.get(topic) == 1:
-            return f"With acks=1, the leader acknowledged records in {topic} that no follower had, and they died with it; use acks=all."
+        if lost and acks == 1:
+            return f"The application writes to {topic} with acks=1, so the leader acknowledged records that no follower had; use acks=all."
+        if acks == 0 and (strike.has_outage or strike.work is Work.PRODUCE):
+            return f"The application writes to {topic} with acks=0, so it never learns that a write was lost; use acks=all."
         if lost:
-            return f"The cluster lost {counted(lost, 'acknowledged record', ',')} in {topic}; check its replication settings."
+            return f"The cluster lost {counted(lost, 'acknowledged record', ',')} in {topic}; check the topic's replication configs."
     return ""
 
 
 def _cause_in_application(case: Case, run: Run, strike: Strike) -> str:
     if run.status:
         return "The application exited with an error before it had finished its work."
-    is_input_unfinished = any(comparison.missing for comparison in case.comparisons if comparison.action != "wrote")
+    inputs = [comparison for comparison in case.comparisons if comparison.action != "wrote"]
     if strike.has_restarted_application and strike.recovery_s is not None:
-        if any(comparison.action == "fetched" for comparison in case.comparisons):
-            return "After its restart, the application skipped unfinished input, so it commits too early or starts at the latest offset."
-        return "After its restart, the application did not repeat the writes that it had not finished."
-    if is_input_unfinished:
+        if inputs:
+            return "The restarted application skipped unfinished input; it probably commits too early or starts at the latest offset."
+        return "The restarted application did not repeat its unfinished writes."
+    if any(comparison.missing for comparison in inputs):
         return "After the fault, the application did not process all of its input."
-    for topic in _incomplete_outputs(case):
-        if run.unsafe_acks.get(topic) == 0:
-            return f"With acks=0, the application does not notice when the brokers fail to keep its records in {topic}; use acks=all."
     if strike.work is Work.PRODUCE and (strike.recovery_s is not None or run.status == 0):
         return "Writes failed during the fault, and the application did not send those records again."
     return "After the fault, the application stopped writing, or skipped part of its work."
-
-
-def _incomplete_outputs(case: Case) -> list[str]:
-    return [comparison.topic for comparison in case.comparisons if comparison.action == "wrote" and comparison.missing]

@@ -28,6 +28,7 @@ class Strike:
     """The recurring operations that the application did not resume after the fault."""
     at_s: float | None = None
     """The time of the fault, measured from the start of the cluster."""
+    has_outage: bool = False
     has_restarted_application: bool = False
 
 

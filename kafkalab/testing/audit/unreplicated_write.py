@@ -71,7 +71,7 @@ def _delay_first_write(testbed: Testbed, topics: Sequence[str]) -> Generator[Non
     while awaited:
         yield
         for row in testbed.rows:
-            if row.rule is None or row.rule.rule_id not in awaited:
+            if row.rule is None or not row.api or row.rule.rule_id not in awaited:
                 continue
             host.flush_telemetry()
             write = _Write(row, awaited[row.rule.rule_id], tuple(awaited))

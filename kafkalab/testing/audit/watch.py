@@ -295,5 +295,6 @@ class Watch:
             watched_s=max(0.0, ended_ms - progress.struck_ms) / 1000,
             recovery_s=None if recovery_ms is None else recovery_ms / 1000,
             missing=self._missing_work(plan.baseline),
+            has_outage=self._testbed.has_outage,
             has_restarted_application=self._testbed.has_restarted_application,
         )

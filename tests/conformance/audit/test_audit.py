@@ -158,6 +158,7 @@ def test_every_fault_that_can_apply_reaches_a_program_that_sends_one_record(tmp_
         "crash-before-commit",
         "second-instance",
         "duplicate-record",
+        "unreplicated-write",
     }
     assert 0 < cases["killed-leader"]["recovery_s"] < cases["killed-leader"]["duration_s"]
 
@@ -166,7 +167,7 @@ def test_every_fault_that_can_apply_reaches_a_program_that_sends_one_record(tmp_
 @pytest.mark.timeout(900)
 def test_a_careful_service_recovers_from_every_fault(tmp_path: Path) -> None:
     _, cases = audited(tmp_path, 0, *SERVICE, "--", sys.executable, str(HERE / "careful.py"))
-    assert verdicts(cases, "not applicable") == {"failed-commit", "second-instance"}
+    assert verdicts(cases, "not applicable") == {"failed-commit", "second-instance", "unreplicated-write"}
     assert "Both instances use the same transactional.id" in cases["second-instance"]["text"]
     assert len(verdicts(cases, "recovered")) == 11
 

@@ -99,10 +99,13 @@ def test_audit_separates_the_twins(pair: Pair, repeat: int, built: Callable[[str
     assert re.search(pair.symptom, text), text
     assert f"rerun: {cases[pair.fault]['rerun']}" in text and "recording: kafkalab open " in text
     # The report words the counts of records in its own way.
-    assert any(
-        f"{summary['status']}: {summary['status_reason']}" in text.replace("(uncertain) ", "") and summary["lines"][-1] in text
-        for summary in cases[pair.fault]["applications"]
-    ), text
+    failure = text.partition(" FAILED\n")[2].replace("(uncertain) ", "")
+    summaries = cases[pair.fault]["applications"]
+    assert any(summary["lines"][-1] in failure for summary in summaries), text
+    for summary in summaries:
+        assert (f"status {summary['status']}: {summary['status_reason']}" in failure) == (summary["status"] not in ("ok", None)), text
+    if any(comparison["missing"] and comparison["action"] == "wrote" for comparison in cases[pair.fault]["comparisons"]):
+        assert f"cause: {cases[pair.fault]['cause']}" in failure
     if os.name == "posix":
         assert shlex.split(cases[pair.fault]["rerun"]) == ["kafkalab", "audit", *arguments, "buggy"]
 

@@ -207,6 +207,6 @@ def test_the_stages_cover_the_feed(size: int) -> None:
 
 
 def test_optional_faults_are_injected_only_on_request() -> None:
-    optional = {fault.name for fault in faults_named(["all"]) if fault not in faults_named([])}
+    optional = {fault.name for fault in faults_named(["all"])} - {fault.name for fault in faults_named([])}
     assert optional == {"malformed-record", "tombstone", "rejected-write"}
     assert faults_named(["default,rejected-write"]) == (*faults_named([]), *faults_named(["rejected-write"]))
