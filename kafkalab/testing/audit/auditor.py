@@ -83,7 +83,7 @@ class _Auditor:
             return Case(fault.name, AuditVerdict.NOT_APPLICABLE, obstacle)
         plan = TrialPlan(fault, api or "", baseline, reference)
         case = check_records(self._setup, plan, judge(fault, self._run(self._setup, fault.name, plan), baseline))
-        return with_library_note(with_cause(case), baseline.apis)
+        return with_library_note(with_cause(case, baseline.unsafe_acks), baseline.apis)
 
     def _retry_with_endless_feed(self) -> Case:
         """Check only recovery from now on. The application may have failed because it needs more records, or cannot read text keys."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from kafkalab.engine.common.texts import counted
@@ -10,24 +11,27 @@ from kafkalab.testing.audit.runs import Run, Strike
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 
-def with_cause(case: Case) -> Case:
-    """Add the cause to a case in which output is missing, or input was never fetched."""
+def with_cause(case: Case, unsafe_acks: Mapping[str, int]) -> Case:
+    """Add the cause to a case in which output is missing, or input was never fetched.
+
+    :param unsafe_acks: see :attr:`Run.unsafe_acks`. Pass those of the baseline, because a fault may keep every write from completing.
+    """
     run = case.run
     if case.verdict is not AuditVerdict.FAILED or run is None or run.strike is None:
         return case
     # An uncommitted record is not lost.
     if not any(comparison.missing and comparison.action != "committed" for comparison in case.comparisons):
         return case
-    return replace(case, cause=_cause_in_brokers(case, run, run.strike) or _cause_in_application(case, run, run.strike))
+    return replace(case, cause=_cause_in_brokers(case, run, run.strike, unsafe_acks) or _cause_in_application(case, run, run.strike))
 
 
-def _cause_in_brokers(case: Case, run: Run, strike: Strike) -> str:
+def _cause_in_brokers(case: Case, run: Run, strike: Strike, unsafe_acks: Mapping[str, int]) -> str:
     """Explain the loss of records that the application's client reported as written."""
     for comparison in case.comparisons:
         if comparison.action != "wrote" or not comparison.missing:
             continue
         topic = comparison.topic
-        acks = run.unsafe_acks.get(topic)
+        acks = unsafe_acks.get(topic)
         lost = sum(writes.lost for summary in run.applications for writes in summary.writes if writes.topic == topic)
         if lost and acks == 1:
             return f"The application writes to {topic} with acks=1, so the leader acknowledged records that no follower had; use acks=all."

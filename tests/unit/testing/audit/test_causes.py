@@ -25,7 +25,7 @@ LOSS = (ApplicationSummary(name="billing", writes=(TopicWrites("invoices", ackno
 
 def failed(*comparisons: Comparison, strike: Strike = STRIKE, status: int | None = None, **observed: object) -> Case:
     run = Run(status=status, duration_s=9, strike=strike, **observed)
-    return with_cause(Case("fault", AuditVerdict.FAILED, "Injected.", run, comparisons))
+    return with_cause(Case("fault", AuditVerdict.FAILED, "Injected.", run, comparisons), run.unsafe_acks)
 
 
 def test_each_kind_of_loss_has_its_own_cause(snapshot) -> None:
