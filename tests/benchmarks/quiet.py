@@ -1,4 +1,4 @@
-"""Measures the app's CPU usage (as a share of one core) and memory when idle, with demo traffic, and with a realistic project.
+"""Measures the app's CPU usage (as a share of one core) and memory when idle, with demo traffic, a project or a test suite.
 
 python -m tests.benchmarks.quiet [SECONDS] [--traffic demo|project|suite] [--memory MINUTES]
 
