@@ -9,8 +9,9 @@ from __future__ import annotations
 import logging
 import sys
 import time
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, Protocol, TypeVar, cast
@@ -23,6 +24,7 @@ from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRejected, TaskFailed
 from kafkalab.lab.plan.own_addresses import network_address
 from kafkalab.ui.bridge.calls import Call, Several, link_of
+from kafkalab.ui.bridge.repeats import Repeats
 from kafkalab.ui.language import ENGLISH, current_language, tr, tr_message
 from kafkalab.ui.model.connecting import ConnectionInstructions, ways_in
 from kafkalab.ui.model.core.links import Link
@@ -159,7 +161,10 @@ class CommandResult:
 
 
 class CommandGateway(QObject):
-    """Runs cluster commands asynchronously. Each command method returns immediately, and the ``finished`` signal delivers the result."""
+    """Runs cluster commands asynchronously. Each command method returns immediately, and the ``finished`` signal delivers the result.
+
+    A command is not sent again while it runs, or by the second click of a double click. Its method then returns the first command.
+    """
 
     started = Signal(object)  # emits a SubmittedCommand
     finished = Signal(object)  # CommandResult
@@ -183,6 +188,9 @@ class CommandGateway(QObject):
         self._workers = ThreadPoolExecutor(WORKERS, thread_name_prefix="kafkalab-command")
         self._number = 0
         self._under_way: dict[int, SubmittedCommand] = {}
+        self._repeats = Repeats[SubmittedCommand]()
+        self._allows_repeats = False
+        self._listeners: dict[int, list[Callable[[CommandResult], object]]] = {}  # the callbacks of repeats, keyed by command number
         self._closed = False
         self.why_not: Callable[[], str] = str
         """A callback that explains why the app is currently rejecting all commands. It returns an empty string if commands are allowed."""
@@ -254,7 +262,8 @@ class CommandGateway(QObject):
 
     def start_workload_if_unused(self) -> SubmittedCommand:
         """Start the demo traffic unless the cluster has user data."""
-        return self._run("start_workload", Link.cluster(), tr("Start the demo traffic"), lambda: self._ensure_traffic().start_if_unused())
+        text = tr("Start the demo traffic")
+        return self._run("start_workload", Link.cluster(), text, lambda: self._ensure_traffic().start_if_unused(), variant="if unused")
 
     def stop_workload(self) -> SubmittedCommand:
         """Stop the demo traffic."""
@@ -266,14 +275,16 @@ class CommandGateway(QObject):
         status = self.workload_status()
         reversal = None if status is None else _reversal(self.set_workload_rate, status.rate_per_s, records_per_s)
         text = tr("Change the demo traffic rate")
-        return self._change_traffic("set_workload_rate", text, lambda traffic: traffic.set_rate(records_per_s), reversal)
+        with self.allowing_repeats():
+            return self._change_traffic("set_workload_rate", text, lambda traffic: traffic.set_rate(records_per_s), reversal)
 
     def set_workload_acks(self, acks: str) -> SubmittedCommand:
         """Set ``acks``: ``0``, ``1`` or ``all``."""
         status = self.workload_status()
         reversal = None if status is None else _reversal(self.set_workload_acks, status.acks, acks)
         text = tr("Change acks for the demo traffic")
-        return self._change_traffic("set_workload_acks", text, lambda traffic: traffic.set_acks(acks), reversal)
+        with self.allowing_repeats():
+            return self._change_traffic("set_workload_acks", text, lambda traffic: traffic.set_acks(acks), reversal)
 
     def set_demo_client_state(self, client_id: str, state: ClientState, text: str) -> SubmittedCommand:
         """Stop, crash or restart one of the demo's clients. ``text`` describes the command."""
@@ -331,6 +342,16 @@ class CommandGateway(QObject):
         """Commands in progress, oldest first."""
         return list(self._under_way.values())
 
+    @contextmanager
+    def allowing_repeats(self) -> Iterator[None]:
+        """Send the commands within the block even if they look like repeats, as those of a slider or of Undo can."""
+        allowed = self._allows_repeats
+        self._allows_repeats = True
+        try:
+            yield
+        finally:
+            self._allows_repeats = allowed
+
     def close(self) -> None:
         """Stop accepting commands, wait for running commands to finish, and shut down the demo traffic."""
         if self._closed:
@@ -349,10 +370,19 @@ class CommandGateway(QObject):
         asked: Call | Several | None = None,
         on_result: Callable[[CommandResult], object] | None = None,
         reversal: Reversal | None = None,
+        variant: str = "",
     ) -> SubmittedCommand:
+        request = asked or (name, text, variant)
+        # A caller that waits for a result can share only one that is still to come.
+        first = self._repeats.repeated(request) if on_result is None else self._repeats.running(request)
+        if first is not None and not self._allows_repeats:
+            if on_result is not None:
+                self._listeners.setdefault(first.number, []).append(on_result)
+            return first
         self._number += 1
         command = SubmittedCommand(self._number, name, link, text, asked, on_result, reversal)
         self._under_way[command.number] = command
+        self._repeats.begin(request, command)
         self.started.emit(command)
         self.busy_changed.emit(len(self._under_way))
         if asked is None or self._refusal():
@@ -388,10 +418,13 @@ class CommandGateway(QObject):
 
     def _complete(self, result: CommandResult) -> None:
         self._under_way.pop(result.command.number, None)
+        self._repeats.end(result.command, has_failed=not result.ok)
+        listeners = self._listeners.pop(result.command.number, [])
         self.finished.emit(result)
         self.busy_changed.emit(len(self._under_way))
-        if result.command.on_result is not None and not self._closed:
-            result.command.on_result(result)
+        for on_result in (result.command.on_result, *listeners):
+            if on_result is not None and not self._closed:
+                on_result(result)
 
 
 def _reversal(submit: Callable[[Value], SubmittedCommand], old: Value, new: Value) -> Reversal:

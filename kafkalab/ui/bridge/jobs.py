@@ -12,6 +12,7 @@ from PySide6.QtCore import QObject, Signal
 from shiboken6 import isValid
 
 from kafkalab.ui.bridge.relay import application_relay
+from kafkalab.ui.bridge.repeats import Repeats
 
 _log = logging.getLogger(__name__)
 
@@ -82,6 +83,7 @@ class Jobs(QObject):
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._running: list[Job] = []
+        self._repeats = Repeats[Job]()
         self._closed = False
         self._relay = application_relay()
 
@@ -96,6 +98,7 @@ class Jobs(QObject):
         *,
         text: str = "",
         only_reads: bool = False,
+        request: object = None,
         owner: QObject | None = None,
         on_result: Callable[[Result], object] | None = None,
         on_error: Callable[[Exception], object] | None = None,
@@ -107,16 +110,22 @@ class Jobs(QObject):
 
         :param text: shown in the status bar while the job runs. Every job that changes the cluster needs one.
         :param only_reads: whether the job leaves the cluster unchanged. Otherwise, a job with a text is a change that Undo stops at.
+        :param request: identifies what a button asks for. A repeat of it starts nothing, calls nothing and returns the first job.
         :param owner: the job is canceled when this object is destroyed.
         :param on_end: called last, even after an error or cancellation.
         """
+        if request is not None and (first := self._repeats.repeated(request)) is not None:
+            return first
         job = Job(text, self._post, on_progress, on_item)
+        if request is not None:
+            self._repeats.begin(request, job)
         self._running.append(job)
         watch = None if owner is None else owner.destroyed.connect(lambda: job.cancel())
         if self._closed:
             job.cancel()
 
-        def end(outcome: Callable[[], object] | None) -> None:
+        def end(outcome: Callable[[], object] | None, has_failed: bool) -> None:
+            self._repeats.end(job, has_failed=has_failed)
             job.is_running = False
             self._running.remove(job)
             self.changed.emit()
@@ -131,15 +140,17 @@ class Jobs(QObject):
 
         def run() -> None:
             outcome: Callable[[], object] | None = None
+            has_failed = True
             try:
                 job.check()
                 result = work(job)
+                has_failed = False
                 outcome = None if on_result is None else partial(on_result, result)
             except JobCancelled:
                 pass
             except Exception as error:  # handled in the Qt thread
                 outcome = partial(on_error or partial(self._fail, job), error)
-            self._relay.post_to(self, partial(end, outcome))
+            self._relay.post_to(self, partial(end, outcome, has_failed))
 
         if text and not only_reads:
             self.changing.emit(text)

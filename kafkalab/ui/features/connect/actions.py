@@ -40,7 +40,7 @@ class ConnectorActions:
         add("pause", tr("Pause connector"), partial(self._set_target, "pause"), pause_tip, not_in=["PAUSED"])
         add("resume", tr("Resume connector"), partial(self._set_target, "resume"), not_in=["RUNNING"])
         add("stop", tr("Stop connector"), partial(self._set_target, "stop"), stop_tip, not_in=["STOPPED"])
-        add("restart", tr("Restart connector"), lambda connector: self._call(lambda api: api.restart(connector.name)), not_in=["STOPPED"])
+        add("restart", tr("Restart connector"), self._restart, not_in=["STOPPED"])
         add("reset_offsets", tr("Reset the connector's offsets…"), self._ask_to_reset, destroys=True)
         add("delete", tr("Delete connector…"), self._ask_to_delete, destroys=True)
         context.notice_handlers["connect.call"] = self._watch.allow
@@ -78,15 +78,18 @@ class ConnectorActions:
         return why_read_only(self._context.cluster.attachment) or why_no_call
 
     def _set_target(self, target: Literal["pause", "resume", "stop"], connector: Connector) -> None:
-        self._call(lambda api: api.set_target(connector.name, target))
+        self._call((target, connector.name), lambda api: api.set_target(connector.name, target))
+
+    def _restart(self, connector: Connector) -> None:
+        self._call(("restart", connector.name), lambda api: api.restart(connector.name))
 
     def _restart_failed(self, link: Link) -> None:
         if reason := self._why_no_change():
             self._context.tell(reason, error=True)
         else:
-            self._call(lambda api: api.restart(link.row, only_failed=True))
+            self._call(("restart failed", link.row), lambda api: api.restart(link.row, only_failed=True))
 
-    def _call(self, work: Callable[[WorkerApi], object]) -> None:
+    def _call(self, request: tuple[str, str], work: Callable[[WorkerApi], object]) -> None:
         from kafkalab.ui.widgets.form import reason_of
 
         context, state = self._context, self._watch.state
@@ -94,6 +97,7 @@ class ConnectorActions:
         context.jobs.start(
             lambda _: state.call(work),
             text=tr("Changing the connector…"),
+            request=("connector", *request),
             on_error=lambda error: context.tell(reason_of(error), error=True),
             on_end=self._watch.hurry,
         )

@@ -355,7 +355,7 @@ class TopicView(Canvas):
             super()._act(action)
         elif refusal := self._context.gateway.why_not():
             self._context.tell(refusal)
-        elif all(command.link != action.link or command.name != action.action for command in self._context.gateway.under_way):
+        else:
             self._context.order(call(action.action, action.link.node_id))
 
     def _use_pin(self, replica: Link, reader: Reader) -> None:

@@ -1,0 +1,47 @@
+"""Recognizes a request that only repeats an earlier one, so that a button does nothing while its command runs."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from typing import Final, Generic, NamedTuple, TypeVar
+
+Run = TypeVar("Run")
+
+DOUBLE_CLICK_S: Final = 0.5
+"""The longest double-click interval that Windows, macOS and the Linux desktops use by default."""
+
+
+class _Begun(NamedTuple, Generic[Run]):
+    request: object
+    run: Run
+    at_s: float
+
+
+class Repeats(Generic[Run]):
+    """Remembers the running requests. Requests are compared with ``==``, and runs by identity."""
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self._clock = clock
+        self._running: list[_Begun[Run]] = []
+        self._latest: _Begun[Run] | None = None
+
+    def running(self, request: object) -> Run | None:
+        """Return the unfinished run of the same request."""
+        return next((begun.run for begun in self._running if begun.request == request), None)
+
+    def repeated(self, request: object) -> Run | None:
+        """Like :meth:`running`, but also return a run that succeeded between the two clicks of a double click."""
+        latest = self._latest
+        if latest is not None and latest.request == request and self._clock() - latest.at_s < DOUBLE_CLICK_S:
+            return latest.run
+        return self.running(request)
+
+    def begin(self, request: object, run: Run) -> None:
+        self._latest = _Begun(request, run, self._clock())
+        self._running.append(self._latest)
+
+    def end(self, run: Run, *, has_failed: bool) -> None:
+        self._running = [begun for begun in self._running if begun.run is not run]
+        if has_failed and self._latest is not None and self._latest.run is run:
+            self._latest = None
