@@ -19,6 +19,7 @@ _RETRY_NAME: Final = re.compile(r"retry|retries", re.IGNORECASE)
 _TOPIC_NAME: Final = re.compile(rb"[\w.-]{1,249}")
 _DIGITS: Final = re.compile(rb"-?\d{1,19}")
 _WORD: Final = re.compile(r"[\w-]+")
+_SOURCE_HEADERS: Final = ("source", "x-source")
 _NO_ERROR: Final = frozenset({"", "0", "false", "none", "null", "ok"})
 _TIMESTAMP_MS_MIN: Final = 10**11
 """A smaller timestamp in an application's own header is in seconds."""
@@ -186,6 +187,25 @@ def implied_topic(name: str, topics: Container[str]) -> str:
     rest = list(filter(None, (name[: part.start()], name[part.end() :])))
     guesses = (*(separator.join(rest) for separator in part.groups()), _DEAD_LETTER_NAME.sub("", name).strip("._-"))
     return next((guess for guess in guesses if guess in topics), "")
+
+
+def source_topic(topic: str, headers: Sequence[Header], topics: Container[str]) -> str:
+    """Return the topic that the bare ``source`` header of a failed record names, or an empty string.
+
+    Such a header often names a service instead, so it counts only if it names one of the topics.
+    """
+    named = next((content.decode(errors="replace") for name, content in headers if content and name.lower() in _SOURCE_HEADERS), "")
+    if named == topic or named not in topics:
+        return ""
+    by_role = _by_role(headers)
+    has_error = _best(by_role, "exception") is not _MISSING or _best(by_role, "message") is not _MISSING
+    return named if has_error or is_dead_letter_name(topic) else ""
+
+
+def guessed_topic(topic: str, headers: Sequence[Header], topics: Container[str]) -> str:
+    """Guess where a record of ``topic`` failed. Return an empty string if its ``source`` header and the topic's name disagree."""
+    guesses = {source_topic(topic, headers, topics), implied_topic(topic, topics)} - {""}
+    return guesses.pop() if len(guesses) == 1 else ""
 
 
 def failure_headers_of(topic: str, headers: Sequence[Header]) -> frozenset[str]:

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.dead_letters import Origin, dead_letter_of
+from kafkalab.analysis.dead_letters import Origin
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import TopicMetadata
 from kafkalab.engine.common.ids import TopicPartition
@@ -14,7 +14,7 @@ from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, PartitionUnava
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.sources import INCOMPLETE
-from kafkalab.records.tracing.originals import Match, evidence_of, match_original
+from kafkalab.records.tracing.originals import Evidence, Match, evidence_of, match_original
 
 GAP_MAX: Final = 100
 """Originals that are at most this many offsets apart are read in one scan."""
@@ -32,12 +32,12 @@ class Candidate(NamedTuple):
     match: Match
 
 
-def find_candidates(client: KafkaClient, records: Sequence[ListedRecord], topics: Mapping[str, TopicMetadata]) -> list[Candidate | None]:
+def find_candidates(client: KafkaClient, failed: Sequence[Evidence], topics: Mapping[str, TopicMetadata]) -> list[Candidate | None]:
     """Return the candidate for each record, or None if it is no dead letter or the log has no record at that position.
 
     :raises ClientError: if a partition cannot be read.
     """
-    origins = [letter.origin if (letter := dead_letter_of(record.topic, record.headers)) else None for record in records]
+    origins = [None if evidence.letter is None else evidence.letter.origin for evidence in failed]
     offsets: defaultdict[TopicPartition, set[int]] = defaultdict(set)
     for name, partition, offset in filter(None, origins):
         topic = topics.get(name)
@@ -47,14 +47,14 @@ def find_candidates(client: KafkaClient, records: Sequence[ListedRecord], topics
         Origin(*partition, record.offset): record for partition, own in offsets.items() for record in _read(client, partition, own)
     }
     return [
-        Candidate(found[origin], match_original(evidence_of(record), evidence_of(found[origin]))) if origin in found else None
-        for record, origin in zip(records, origins, strict=True)
+        Candidate(found[origin], match_original(evidence, evidence_of(found[origin]))) if origin in found else None
+        for evidence, origin in zip(failed, origins, strict=True)
     ]
 
 
 def find_candidate(client: KafkaClient, record: ListedRecord) -> Candidate | None:
     """Return the candidate for one record. See :func:`find_candidates`."""
-    return find_candidates(client, [record], client.retry(client.metadata).topics)[0]
+    return find_candidates(client, [evidence_of(record)], client.retry(client.metadata).topics)[0]
 
 
 def find_copies(client: KafkaClient, target: TopicPartition, wanted: Collection[KeyAndValue]) -> dict[KeyAndValue, ListedRecord]:

@@ -4,23 +4,27 @@ from __future__ import annotations
 
 import heapq
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import cache
 from itertools import groupby
 from typing import Final, Literal
 
-from kafkalab.analysis.dead_letters import DeadLetter, Origin, dead_letter_of, failure_headers_of, implied_topic, kept_headers
+from kafkalab.analysis.dead_letters import DeadLetter, Origin, dead_letter_of, failure_headers_of, guessed_topic, kept_headers
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import TopicMetadata
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
+from kafkalab.records.decoding import Decoder
 from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.tracing.originals import Evidence, evidence_of
 from kafkalab.records.writing.lookups import Candidate, find_candidates, find_copies
 from kafkalab.records.writing.overwrites import Overwrite, compaction_of, find_latest
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.routing import LikelyHashes, Router
 from kafkalab.records.writing.sending import Sending
-from kafkalab.records.writing.value_kinds import KindCheck, KindMismatch
+from kafkalab.records.writing.value_kinds import Mismatch, UsualValues, usual_values
+from kafkalab.records.writing.wrappers import Wrapper, find_wrapper
 
 RECORDS_MAX: Final = 10_000
 BYTES_MAX: Final = 200_000_000
@@ -42,7 +46,7 @@ class Version:
     copy_offset: int | None = None
     """Where the same key and value were written to the target after the selected record. None if no such record was found."""
     overwrite: Overwrite | None = None
-    mismatch: KindMismatch | None = None
+    mismatch: Mismatch | None = None
     """Set if the value comes from another topic, and does not look like those in the target."""
 
 
@@ -52,9 +56,12 @@ class Resend:
 
     selected: ListedRecord
     letter: DeadLetter | None
-    candidate: Candidate | None
+    wrapper: Wrapper | None = None
+    unwrapped: ListedRecord | None = None
+    """The record in the wrapper, which takes the place of the selected record. None if the wrapper itself is sent."""
+    candidate: Candidate | None = None
     guessed_topic: str = ""
-    """The topic that the name of its dead-letter topic implies, if no header names one."""
+    """The topic that a ``source`` header or the name of its dead-letter topic implies, if it has no origin."""
     versions: dict[Choice, Version] = field(default_factory=dict)
     """Empty if the record cannot be resent."""
     choice: Choice | None = None
@@ -84,6 +91,11 @@ class Resend:
         return self.choice == "original"
 
     @property
+    def is_unwrapped(self) -> bool:
+        """Whether the bytes come from inside the dead letter's wrapper."""
+        return self.choice == "selected" and self.unwrapped is not None
+
+    @property
     def is_different(self) -> bool:
         """Whether the key or value that is sent differs from the selected record's."""
         content = None if self.version is None else self.version.content
@@ -92,7 +104,11 @@ class Resend:
     @property
     def removed_headers(self) -> frozenset[str]:
         """The names of the headers that are removed, if the dead letter itself is sent."""
-        return failure_headers_of(self.selected.topic, self.selected.headers) if self.choice == "selected" else frozenset()
+        if self.choice != "selected":
+            return frozenset()
+        if self.unwrapped is not None:
+            return frozenset(dict(self.selected.headers).keys() - dict(self.unwrapped.headers).keys())
+        return failure_headers_of(self.selected.topic, self.selected.headers)
 
     @property
     def copy_offset(self) -> int | None:
@@ -103,25 +119,36 @@ class Resending:
     """A plan to resend records, and its progress. Creating it reads the cluster, but writes nothing.
 
     :param topic: where to send all records. By default, each dead letter goes to its original topic.
+    :param decoder_of: returns the decoder for a topic's records.
+    :param unwrap: whether a dead letter that wraps its original is replaced by that original.
     :raises ValueError: if there are too many records.
     :raises ClientError: if the cluster or an original's partition cannot be read.
     """
 
     def __init__(
-        self, client: KafkaClient, records: Iterable[ListedRecord], topic: str = "", likely_hashes: LikelyHashes = lambda topic: ()
+        self,
+        client: KafkaClient,
+        records: Iterable[ListedRecord],
+        topic: str = "",
+        likely_hashes: LikelyHashes = lambda topic: (),
+        *,
+        decoder_of: Callable[[str], Decoder] = Decoder,
+        unwrap: bool = True,
     ) -> None:
         selected = list(_bounded(records))
         topics = client.retry(client.metadata).topics
-        self.resends = [
-            Resend(record, dead_letter_of(record.topic, record.headers), candidate)
-            for record, candidate in zip(selected, find_candidates(client, selected, topics), strict=True)
-        ]
-        for resend in self.resends:
-            if resend.origin is None:
-                resend.guessed_topic = implied_topic(resend.selected.topic, topics)
+        decoder_of = cache(decoder_of)
+        usual_of = cache(lambda name: usual_values(client, name, decoder_of(name)))
+        self.resends = [_resend_of(record, decoder_of(record.topic), topics) for record in selected]
         self._may_overwrite = False
         self._queues: list[tuple[list[Resend], Sending]] | None = None
         names = [topic or resend.original_topic for resend in self.resends]
+        for resend, name in zip(self.resends, names, strict=True):
+            if resend.wrapper is not None and name in topics:
+                _open_wrapper(resend, resend.wrapper, usual_of(name), unwrap=unwrap)
+        candidates = find_candidates(client, [_evidence(resend, unwrap=unwrap) for resend in self.resends], topics)
+        for resend, candidate in zip(self.resends, candidates, strict=True):
+            resend.candidate = candidate
         self._compaction = compaction_of(client, topics.keys() & names)
         router = Router(client, likely_hashes)
         for resend, name in zip(self.resends, names, strict=True):
@@ -130,7 +157,7 @@ class Resending:
                 _add_versions(resend, topics[name], router, needs_key=bool(self._compaction[name]))
         self.unexplained_topics = router.unexplained_topics
         self._find_copies(client)
-        self._find_mismatches(client)
+        self._find_mismatches(usual_of)
         self._find_overwrites(client)
 
     @property
@@ -202,13 +229,12 @@ class Resending:
                 if copy and copy.timestamp_ms > resend.selected.timestamp_ms and Origin(*target, copy.offset) != version.source:
                     version.copy_offset = copy.offset
 
-    def _find_mismatches(self, client: KafkaClient) -> None:
-        check = KindCheck(client)
+    def _find_mismatches(self, usual_of: Callable[[str], UsualValues]) -> None:
         for resend in self.resends:
             for choice, version in resend.versions.items():
                 read_from = resend.original_topic if choice == "original" else resend.selected.topic
                 if read_from != version.target.topic:
-                    version.mismatch = check.mismatch(version.target.topic, version.content.value, version.content.headers)
+                    version.mismatch = usual_of(version.target.topic).mismatch(version.content.value, version.content.headers)
 
     def _find_overwrites(self, client: KafkaClient) -> None:
         for target, entries in self._versions_by_target().items():
@@ -247,6 +273,29 @@ def _bounded(records: Iterable[ListedRecord]) -> Iterator[ListedRecord]:
         yield record
 
 
+def _resend_of(record: ListedRecord, decoder: Decoder, topics: Container[str]) -> Resend:
+    wrapper = find_wrapper(record, decoder)
+    resend = Resend(record, dead_letter_of(record.topic, record.headers) if wrapper is None else wrapper.letter, wrapper)
+    if resend.origin is None:
+        resend.guessed_topic = guessed_topic(record.topic, record.headers, topics)
+    return resend
+
+
+def _open_wrapper(resend: Resend, wrapper: Wrapper, usual: UsualValues, *, unwrap: bool) -> None:
+    if usual.has_usual_fields(wrapper.names):
+        # The target's records look the same, so either it holds dead letters too, or this is no wrapper.
+        resend.wrapper = None
+        resend.letter = dead_letter_of(resend.selected.topic, resend.selected.headers)
+    elif unwrap:
+        resend.unwrapped = wrapper.original(resend.selected, usual)
+
+
+def _evidence(resend: Resend, *, unwrap: bool) -> Evidence:
+    """Describe what failed. A wrapper that is to be sent as it is names no original."""
+    letter = resend.letter if unwrap or resend.wrapper is None else None
+    return evidence_of(resend.unwrapped or resend.selected)._replace(letter=letter)
+
+
 def _refusal(selected: ListedRecord, name: str, topic: TopicMetadata | None) -> str:
     if not selected.is_data:
         return translatable("Only records written by a producer can be resent.")
@@ -264,6 +313,9 @@ def _refusal(selected: ListedRecord, name: str, topic: TopicMetadata | None) -> 
 def _add_versions(resend: Resend, topic: TopicMetadata, router: Router, *, needs_key: bool) -> None:
     """Add the versions that can be sent for a record, and choose one unless that is up to the user."""
     records = _sendable_records(resend)
+    if not records and resend.unwrapped is not None:
+        resend.refusal = translatable("Its wrapper has no value, and the original is no longer in the log.")
+        return
     if not records:
         resend.refusal = translatable("It has no key or value, and the original is no longer in the log.")
         return
@@ -286,19 +338,19 @@ def _add_versions(resend: Resend, topic: TopicMetadata, router: Router, *, needs
 def _sendable_records(resend: Resend) -> dict[Choice, tuple[ListedRecord, Origin | None]]:
     """Return the records whose contents can be sent, each with its :attr:`Version.source`."""
     selected, letter, candidate = resend.selected, resend.letter, resend.candidate
-    copy = selected._replace(headers=kept_headers(selected.topic, selected.headers))
+    copy = resend.unwrapped or selected._replace(headers=kept_headers(selected.topic, selected.headers))
     if letter is None:
         return {"selected": (copy, Origin(selected.topic, selected.partition, selected.offset))}
     records: dict[Choice, tuple[ListedRecord, Origin | None]] = {}
     if candidate is not None and candidate.match.verdict != "other":
         records["original"] = candidate.record, letter.origin
     # By default, a share group's dead letter has only headers. Resending it as it is would write a tombstone.
-    is_empty = selected.key is None and selected.value is None
+    is_empty = copy.value is None and (copy.key is None or resend.unwrapped is not None)
     if not is_empty and (candidate is None or candidate.match.verdict != "original"):
         source = letter.origin
         if source is not None and candidate is not None:
             # A recreated topic may have another number of partitions, so the key decides.
-            is_by_key = candidate.match.verdict == "other" and selected.key is not None
+            is_by_key = candidate.match.verdict == "other" and copy.key is not None
             source = Origin(source.topic, None if is_by_key else source.partition)
         records["selected"] = copy, source
     return records

@@ -79,16 +79,20 @@ class DeadLetterDialog(RecordsDialog):
         self.table.horizontalHeader().setStretchLastSection(True)
         self.explanation = label("", "muted", wrap=True)
         self.choice = OriginalChoice()
+        self.unwrap = QCheckBox()
+        self.unwrap.setChecked(True)
+        self.unwrap.hide()
         self.overwrite = QCheckBox()
         self.overwrite.hide()
         self.groups = label(wrap=True, selectable=True)
-        for widget in (self.explanation, self.table, self.choice, self.groups, self.overwrite):
+        for widget in (self.explanation, self.table, self.choice, self.groups, self.unwrap, self.overwrite):
             self.body.addWidget(widget, int(widget in (self.table, self.choice)))
         self.resize(960, _HEIGHT)
         self.topic.activated.connect(self._change_topic)
         self.table.selectionModel().selectionChanged.connect(self._show_choice)
         self.choice.chosen.connect(lambda choice: self._choose(self._selected_rows(), choice))
         self.choice.chosen_for_all.connect(lambda choice: self._choose(self._rows, choice))
+        self.unwrap.clicked.connect(self._plan)
         self.overwrite.clicked.connect(self._allow_overwrites)
         context.changed.connect(self._on_cluster_changed)
         self._plan()
@@ -128,9 +132,10 @@ class DeadLetterDialog(RecordsDialog):
         summaries = [application.summary for application in cluster.applications.values() if application.summary]
         read = self._read
         topic = self._chosen_topic
+        unwrap = self.unwrap.isChecked()
 
         def plan(client: KafkaClient, job: Job) -> None:
-            resending = Resending(client, read(job), topic, partial(likely_hashes, summaries))
+            resending = Resending(client, read(job), topic, partial(likely_hashes, summaries), decoder_of=source.decoder, unwrap=unwrap)
             resends = sorted(resending.resends, key=lambda resend: _ATTENTION_FIRST.index(resend.outcome))
             rows = [_row_of(resend, source) for resend in resends]
             # Reading ends early if it is stopped, which must not pass for the whole selection.
@@ -212,6 +217,12 @@ class DeadLetterDialog(RecordsDialog):
             caption(trn("Send {n} record that may overwrite newer data", "Send {n} records that may overwrite newer data", overwriting))
         )
         self.overwrite.setVisible(overwriting > 0)
+        wrapped = sum(resend.wrapper is not None for resend in resending.resends)
+        text = trn(
+            "Send the original instead of its wrapper ({n} record)", "Send the originals instead of their wrappers ({n} records)", wrapped
+        )
+        self.unwrap.setText(caption(text))
+        self.unwrap.setVisible(wrapped > 0)
         self.submit_button.setText(trn("Resend {n} record", "Resend {n} records", count))
         self._show_groups()
         read_only = why_read_only(self.context.cluster.attachment)
@@ -235,6 +246,7 @@ class DeadLetterDialog(RecordsDialog):
         doubtful = resending.count("in doubt")
         self.submit_button.setEnabled(resending.count("unsent", "in doubt") > 0)
         self.topic.setEnabled(not resending.has_started)
+        self.unwrap.setEnabled(not resending.has_started)
         self.overwrite.setEnabled(not resending.has_started)
         note_resent(self.context, [resend.selected for resend in resending.resends if resend.outcome == "sent"])
         for topic in {target.topic for target in resending.targets}:
@@ -270,4 +282,9 @@ def _row_of(resend: Resend, source: TraceSource) -> Row:
     if not resend.needs_choice or resend.candidate is None or resend.letter is None:
         return Row(resend, contents)
     decoder = source.decoder(resend.candidate.record.topic)
-    return Row(resend, contents, record_text(resend.candidate.record, decoder), record_text(selected, decoder, resend.letter.error_headers))
+    return Row(
+        resend,
+        contents,
+        record_text(resend.candidate.record, decoder),
+        record_text(resend.unwrapped or selected, decoder, resend.letter.error_headers),
+    )

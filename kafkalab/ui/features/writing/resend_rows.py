@@ -5,8 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.dead_letters import source_topic
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.writing.resending import NO_TOPIC, Choice, Resend, Resending
+from kafkalab.records.writing.value_kinds import FieldMismatch, KindMismatch, SchemaIdMismatch
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.states import Tone
@@ -19,6 +22,11 @@ _OUTCOMES: Final = {
     "unsent": (translatable("to be sent"), Tone.MUTED),
     "in doubt": (translatable("▲ may have been sent"), Tone.WARN),
     "sent": (translatable("✓ sent"), Tone.OK),
+}
+_MISMATCHES: Final = {
+    KindMismatch: translatable("different format"),
+    SchemaIdMismatch: translatable("different schema"),
+    FieldMismatch: translatable("different fields"),
 }
 
 
@@ -71,9 +79,11 @@ class Row(NamedTuple):
         resend = self.resend
         if resend.version is None or resend.letter is None or resend.refusal:
             return ""
+        if resend.is_unwrapped:
+            return tr("wrapped original")
         if not resend.is_original:
             return tr("dead letter")
-        return tr("original (differs)") if resend.is_different else tr("original")
+        return tr("original (differs)") if resend.is_different and resend.wrapper is None else tr("original")
 
     @property
     def source(self) -> str:
@@ -84,6 +94,10 @@ class Row(NamedTuple):
         if resend.is_original:
             return tr("The contents come from the original at {position}.").format(position=resend.origin)
         sentences = [tr("The contents come from the dead letter.")]
+        if resend.wrapper is not None and resend.is_unwrapped:
+            sentences = [
+                tr("The contents come from the dead letter's field {name}.").format(name=visible(short_name(resend.wrapper.field)))
+            ]
         if resend.candidate is not None and resend.candidate.match.verdict == "other":
             sentences.append(tr("{position} is not its original.").format(position=resend.origin))
             sentences.append(tr_message(resend.candidate.match.reason))
@@ -101,7 +115,7 @@ class Row(NamedTuple):
             text = tr("▲ Left out. {reason}") if resend.outcome == "held" else "▲ {reason}"
             return text.format(reason=tr_message(resend.version.overwrite.text)), Tone.WARN
         if resend.outcome == "unsent" and resend.version is not None and resend.version.mismatch is not None:
-            return "▲ " + tr("different format"), Tone.WARN
+            return "▲ " + tr(_MISMATCHES[type(resend.version.mismatch)]), Tone.WARN
         if resend.outcome == "unsent" and resend.copy_offset is not None:
             return "▲ " + tr("copy at offset {offset}").format(offset=format_count(resend.copy_offset)), Tone.WARN
         text, tone = _OUTCOMES[resend.outcome]
@@ -112,11 +126,12 @@ def explanation(resending: Resending) -> str:
     """Say what is sent, and where."""
     sent = [resend for resend in resending.resends if resend.outcome == "unsent"]
     guessed = (resend for resend in resending.resends if resend.version and resend.version.target.topic == resend.guessed_topic)
-    sentences = sorted({guess_text(resend.guessed_topic, resend.selected.topic) for resend in guessed})
+    sentences = sorted({guess_text(resend.guessed_topic, resend.selected) for resend in guessed})
     sentences.append(
         tr("A record keeps its partition if it returns to its topic, and is otherwise partitioned by key. Nothing is deleted.")
     )
-    if copies := sum(resend.letter is not None and not resend.is_original and not resend.needs_choice for resend in sent):
+    plain = [resend for resend in sent if resend.wrapper is None]
+    if copies := sum(resend.letter is not None and not resend.is_original and not resend.needs_choice for resend in plain):
         sentences.append(
             trn(
                 "{n} dead letter is sent without its error headers, because its original was not found.",
@@ -126,7 +141,7 @@ def explanation(resending: Resending) -> str:
         )
     if removed := {name for resend in sent for name in resend.removed_headers}:
         sentences.append(removal_text(removed))
-    if different := sum(resend.is_different for resend in sent):
+    if different := sum(resend.is_different for resend in plain):
         sentences.append(
             trn(
                 "For {n} dead letter, the original is sent, which has a different key or value.",
@@ -137,9 +152,11 @@ def explanation(resending: Resending) -> str:
     return " ".join(sentences)
 
 
-def guess_text(topic: str, dead_letter_topic: str) -> str:
+def guess_text(topic: str, record: ListedRecord) -> str:
+    if source_topic(record.topic, record.headers, [topic]):
+        return tr("The original topic {topic} is a guess from the source header.").format(topic=topic)
     text = tr("No header names the original topic, so {topic} is a guess from the name {name}.")
-    return text.format(topic=topic, name=dead_letter_topic)
+    return text.format(topic=topic, name=record.topic)
 
 
 def removal_text(names: Collection[str]) -> str:
@@ -155,7 +172,8 @@ def warnings(resending: Resending) -> list[str]:
     sentences = []
     versions = (resend.version for resend in resending.resends if resend.outcome in ("held", "unsent"))
     if mismatch := next((version.mismatch for version in versions if version and version.mismatch), None):
-        sentences.append(tr_message(mismatch.text))
+        sentences.append(visible(tr_message(mismatch.text)))
+    if isinstance(mismatch, KindMismatch):
         sentences.append(
             tr("Use “Edit and resend…” with the topic's format or schema instead, or reset the group's offset to replay the original.")
         )

@@ -7,20 +7,23 @@ from dataclasses import replace
 
 from PySide6.QtWidgets import QCheckBox
 
-from kafkalab.analysis.dead_letters import Origin, dead_letter_of, failure_headers_of, implied_topic, kept_headers
+from kafkalab.analysis.dead_letters import Origin, dead_letter_of, failure_headers_of, guessed_topic, kept_headers
 from kafkalab.analysis.findings.partitioners import HASHES
 from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.client.client import KafkaClient
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.times import format_time
 from kafkalab.records.writing.drafts import Draft
 from kafkalab.records.writing.lookups import Candidate, find_candidate
 from kafkalab.records.writing.overwrites import compaction_of, find_latest
+from kafkalab.records.writing.resending import Resend, Resending
 from kafkalab.records.writing.sending import CLIENT_ID, RETRY_S, Sending
-from kafkalab.records.writing.value_kinds import KindCheck
+from kafkalab.records.writing.value_kinds import KindMismatch, UsualValues, usual_values
+from kafkalab.records.writing.wrappers import find_wrapper
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.record_form import RecordForm
@@ -31,8 +34,9 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.conventions import survey_of
 from kafkalab.ui.shell.services.dead_letters import candidate_lookup, note_resent
 from kafkalab.ui.shell.services.formats import formats_of
-from kafkalab.ui.theme.formats import format_offset
-from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.shell.services.trace import trace_source
+from kafkalab.ui.theme.formats import format_offset, short_name
+from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.form import LatestCheck, reason_of
 from kafkalab.workload.orders import draft_of
@@ -126,7 +130,7 @@ class ResendDialog(WriteDialog):
     def __init__(self, context: WindowContext, original: ListedRecord, key_format: FormatChoice, value_format: FormatChoice) -> None:
         letter = dead_letter_of(original.topic, original.headers)
         origin = None if letter is None else letter.origin
-        guessed = implied_topic(original.topic, context.cluster.topics) if origin is None else ""
+        guessed = guessed_topic(original.topic, original.headers, context.cluster.topics) if origin is None else ""
         self._target = Origin(guessed) if guessed else origin or Origin(original.topic, original.partition)
         headers = kept_headers(original.topic, original.headers)
         text = tr("This is a copy of the record at offset {offset} in partition {partition} of {topic}. The original stays in the log.")
@@ -135,11 +139,12 @@ class ResendDialog(WriteDialog):
         super().__init__(context, self._target.topic, self._target.partition)
         self._selected = original
         self._original = original
-        self._candidate: Candidate | None = None
+        self._offered: ListedRecord | None = None
+        self._offered_target = self._target
         self._warned_input: object = None
         self._is_partition_chosen = False
         self.setWindowTitle(tr("Edit and resend"))
-        notes = " " + guess_text(guessed, original.topic) if guessed else ""
+        notes = " " + guess_text(guessed, original) if guessed else ""
         if removed := failure_headers_of(original.topic, original.headers):
             notes += " " + removal_text(removed)
         if letter is not None and original.key is None and original.value is None:
@@ -164,7 +169,7 @@ class ResendDialog(WriteDialog):
         self.load_button = self.add_button(tr("Load the original"), self._load_original)
         self.load_button.hide()
         self._lookup = LatestCheck(self, context.jobs, self._find_original)
-        if letter is not None and not context.gateway.why_not():
+        if not context.gateway.why_not():
             self._find_original()
 
     def prefill(self, command: Call) -> None:
@@ -182,12 +187,16 @@ class ResendDialog(WriteDialog):
         draft = self.draft()
         hash_name = self.record.hash_name()
         edited = self._original
+        formats = trace_source(self.context, [survey.topic])
 
         def doubts(client: KafkaClient, job: Job) -> Iterator[str]:
             new = next(draft.records())
-            if survey.topic != edited.topic and (mismatch := KindCheck(client).mismatch(survey.topic, new.value, new.headers)):
-                yield mismatch.text
-                yield translatable("Choose the topic's format or schema next to the value.")
+            if survey.topic != edited.topic:
+                mismatch = usual_values(client, survey.topic, formats.decoder(survey.topic)).mismatch(new.value, new.headers)
+                if mismatch is not None:
+                    yield mismatch.text
+                if isinstance(mismatch, KindMismatch):
+                    yield translatable("Choose the topic's format or schema next to the value.")
             if new.key is None or compaction_of(client, [survey.topic])[survey.topic] is False:
                 return
             if (partition := new.partition) is None:
@@ -238,11 +247,40 @@ class ResendDialog(WriteDialog):
         def fail(error: Exception) -> None:
             self._note_original(tr("The original could not be read: {reason}").format(reason=reason_of(error)))
 
-        self._lookup.run(candidate_lookup(self.context, self._original), self._offer_original, fail)
+        record = self._selected
+        source = trace_source(self.context, self.context.cluster.topics)
+        look_up_candidate = candidate_lookup(self.context, record)
 
-    def _offer_original(self, candidate: Candidate | None) -> None:
-        if candidate is None:
-            return
+        def look_up(job: Job) -> Resend | Candidate | None:
+            if find_wrapper(record, source.decoder(record.topic)) is not None:
+                with KafkaClient(source.bootstrap, CLIENT_ID, timeout_s=RETRY_S, cancel=job.cancelled, security=source.security) as client:
+                    (resend,) = Resending(client, [record], decoder_of=source.decoder).resends
+                if resend.wrapper is not None:
+                    return resend
+            return None if dead_letter_of(record.topic, record.headers) is None else look_up_candidate(job)
+
+        self._lookup.run(look_up, self._offer_original, fail)
+
+    def _offer_original(self, found: Resend | Candidate | None) -> None:
+        if isinstance(found, Resend):
+            self._offer_wrapped(found)
+        elif found is not None:
+            self._offer_candidate(found)
+
+    def _offer_wrapped(self, resend: Resend) -> None:
+        assert resend.wrapper is not None
+        if resend.is_original and resend.candidate is not None:
+            self._offered = resend.candidate.record
+        else:
+            no_values = UsualValues("", (), Decoder(""))
+            self._offered = resend.unwrapped or resend.wrapper.original(resend.selected, no_values)
+        if resend.origin is not None:
+            self._offered_target = resend.origin
+        text = tr("This value is a wrapper. The record that failed is in its field {name}.")
+        self._note_original(text.format(name=visible(short_name(resend.wrapper.field))))
+        self.load_button.show()
+
+    def _offer_candidate(self, candidate: Candidate) -> None:
         is_same = (candidate.record.key, candidate.record.value) == (self._original.key, self._original.value)
         if is_same or candidate.match.verdict == "other":
             return
@@ -250,7 +288,7 @@ class ResendDialog(WriteDialog):
             text = tr("The dead letter differs from its original at {position}, so it may have lost data.")
         else:
             text = tr("The dead letter differs from the record at {position}, which may be its original. {reason}")
-        self._candidate = candidate
+        self._offered = candidate.record
         self._note_original(text.format(position=self._target, reason=tr_message(candidate.match.reason)))
         self.load_button.show()
 
@@ -259,10 +297,14 @@ class ResendDialog(WriteDialog):
         self.original_note.show()
 
     def _load_original(self) -> None:
-        assert self._candidate is not None
-        original = self._original = self._candidate.record
+        assert self._offered is not None
+        original = self._original = self._offered
+        if self._offered_target != self._target:
+            self._target = self._offered_target
+            self.topic.setCurrentText(self._target.topic)
         formats = formats_of(self.context)
-        self._load(original, formats.choice(original.topic, "key"), formats.choice(original.topic, "value"))
+        self._load(original, formats.choice(self._target.topic, "key"), formats.choice(self._target.topic, "value"))
+        self._suggest_partition()
         self.keep_timestamp.setToolTip(visible_lines(format_time(original.timestamp_ms)))
         self.original_note.hide()
         self.load_button.hide()

@@ -394,3 +394,37 @@ def test_edit_and_resend_asks_before_it_sends_a_value_in_another_format(live, sn
     dialog.submit_button.click()
     live.wait(dialog.isHidden)
     assert records_in(live.lab, "recoded")[1].headers == (("tenant", b"acme"),)
+
+
+WRAPPED = b'{"id": 8, "total": 10.50}'
+
+
+def add_wrapper(live, topic):
+    live.lab.create_topic(topic, 1)
+    live.lab.create_topic(f"failed-{topic}", 1)
+    produce(live.lab, topic, [{"value": b'{"id": 7, "total": 3}'}])
+    wrapper = {"originalMessage": WRAPPED.decode(), "errorMessage": "timeout", "originalTopic": topic}
+    produce(live.lab, f"failed-{topic}", [{"value": json.dumps(wrapper).encode()}])
+    live.wait(lambda: topic in live.context.cluster.topics)
+    return listed(live, f"failed-{topic}", 1)
+
+
+def test_a_wrapped_original_is_sent_unless_the_user_wants_the_wrapper(live, snapshot):
+    dialog = resend_all(live, add_wrapper(live, "boxed"))
+    dialog.unwrap.click()
+    live.wait(lambda: not dialog.is_running)
+    assert [dialog.unwrap.text(), dialog.records.rows[0].status, dialog.status.text()] == snapshot
+    dialog.unwrap.click()
+    live.wait(lambda: not dialog.is_running)
+    assert submit(live, dialog) == ["sent"]
+    assert values_in(live, "boxed")[1:] == [WRAPPED]
+
+
+def test_edit_and_resend_offers_the_wrapped_original(live):
+    dialog = edit(live, add_wrapper(live, "packed"))
+    live.wait(dialog.load_button.isVisible)
+    dialog.load_button.click()
+    live.wait(lambda: not dialog.record.value.text.isReadOnly() and not dialog.record.key.text.isReadOnly())
+    dialog.submit_button.click()
+    live.wait(dialog.isHidden)
+    assert values_in(live, "packed")[1:] == [WRAPPED]

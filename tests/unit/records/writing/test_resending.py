@@ -1,5 +1,6 @@
 """Tests for resending dead letters on a real cluster."""
 
+import json
 import zlib
 
 import pytest
@@ -8,6 +9,9 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, Cancelled
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress, automatic, open_format
+from kafkalab.records.formats.registry import registry_at
 from kafkalab.records.reading.logs import FetchedLogs, PartitionUnavailable
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.writing import overwrites
@@ -290,3 +294,76 @@ def test_a_topic_whose_config_cannot_be_read_is_checked(lab, client, monkeypatch
     letters = compacted(lab, "secret", (b"k", b"old"), (b"k", b"new"))
     monkeypatch.setattr(overwrites, "topic_values", lambda *arguments: {})
     assert overwrite_kinds(Resending(client, letters[:1])) == ["newer"]
+
+
+def wrapped(original, **fields):
+    value = json.dumps({"originalMessage": original, "errorMessage": "timeout", **fields}).encode()
+    return ListedRecord("parked", 0, 0, NOW_MS, None, value, ())
+
+
+def with_orders(lab, topic):
+    lab.create_topic(topic, 1)
+    produce(lab, topic, ({"key": b"k", "value": b'{"id": %d, "total": 1.50}' % number} for number in range(3)))
+
+
+def test_a_wrapper_leads_to_its_original_in_the_log(lab, client):
+    with_orders(lab, "wrapped")
+    Resending(client, [wrapped({"id": 1, "total": 1.5}, originalTopic="wrapped", originalPartition=0, originalOffset=1)]).run(client)
+    assert [(record.key, record.value) for record in records_in(lab, "wrapped")[3:]] == [(b"k", b'{"id": 1, "total": 1.50}')]
+
+
+def test_a_wrapper_without_a_position_gives_its_contents(lab, client):
+    with_orders(lab, "unwrapped")
+    resending = Resending(client, [wrapped('{"id": 9, "total": 2.10}', originalTopic="unwrapped")])
+    assert resending.resends[0].version.mismatch is None
+    resending.run(client)
+    assert values_in(lab, "unwrapped")[3:] == [b'{"id": 9, "total": 2.10}']
+
+
+def test_a_wrapper_that_is_sent_as_it_is_gets_a_warning(lab, client):
+    with_orders(lab, "whole")
+    selected = wrapped({"id": 1, "total": 1.5}, originalTopic="whole", originalPartition=0, originalOffset=1)
+    (resend,) = Resending(client, [selected], unwrap=False).resends
+    assert resend.version.content.value == selected.value
+    assert resend.version.mismatch.missing == {"id", "total"}
+
+
+def test_a_wrapper_stays_whole_among_other_wrappers(lab, client):
+    selected = wrapped("text", originalTopic="elsewhere")
+    lab.create_topic("archive", 1)
+    produce(lab, "archive", [{"value": wrapped("other", originalTopic="elsewhere").value}])
+    assert Resending(client, [selected], "archive").resends[0].version.content.value == selected.value
+
+
+def test_an_empty_wrapper_does_not_become_a_tombstone(lab, client):
+    with_orders(lab, "emptied")
+    assert outcomes(Resending(client, [wrapped(None, originalTopic="emptied", originalKey="k")])) == ["refused"]
+
+
+def test_a_bare_source_header_gives_the_topic(lab, client):
+    lab.create_topic("sourced", 1)
+    Resending(client, [ListedRecord("dlq", 0, 0, NOW_MS, b"k", b"v", (("source", b"sourced"),))]).run(client)
+    assert values_in(lab, "sourced") == [b"v"]
+
+
+def test_an_avro_wrapper_is_resent_with_the_registered_schema_of_its_topic(lab, client):
+    address = RegistryAddress(lab.start_schema_registry(port=0))
+
+    def encode(topic, fields, data):
+        schema = {"type": "record", "name": "Value", "fields": [{"name": name, "type": kind} for name, kind in fields.items()]}
+        registry_at(address).request("POST", f"/subjects/{topic}-value/versions", {"schema": json.dumps(schema)})
+        return open_format(FormatChoice(FormatKind.REGISTRY, registry=address, subject=f"{topic}-value")).encode(json.dumps(data))
+
+    def decoder_of(topic):
+        return Decoder(topic, value_format=automatic(address, topic, "value"))
+
+    try:
+        lab.create_topic("typed", 1)
+        produce(lab, "typed", [{"value": encode("typed", {"id": "long"}, {"id": 1})}])
+        order = {"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}]}
+        value = encode("typed-dlq", {"payload": order, "error": "string"}, {"payload": {"id": 2}, "error": "timeout"})
+        (resend,) = Resending(client, [ListedRecord("typed-dlq", 0, 0, NOW_MS, None, value, ())], decoder_of=decoder_of).resends
+        assert resend.version.content.value == encode("typed", {"id": "long"}, {"id": 2})
+        assert resend.version.mismatch is None
+    finally:
+        lab.stop_schema_registry()
