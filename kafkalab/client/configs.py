@@ -125,7 +125,7 @@ def has_own_values(client: KafkaClient, topic: str | None, values: Changes, *, n
     own = {config.name: config.value for config in result.configs if config.config_source == source}
     # Brokers redact password values, so for a password, check only that it is set.
     return all(
-        (key in own) == (value is not None) and (own.get(key) is None or _is_same_value(own[key], value or ""))
+        (key in own) == (value is not None) and (own.get(key) is None or is_same_value(own[key], value or ""))
         for key, value in values.items()
     )
 
@@ -161,7 +161,7 @@ def alter_broker(client: KafkaClient, broker: int, changes: Changes) -> None:
     alter_at(client, broker, BROKER_RESOURCE, {str(broker): changes})
 
 
-def _is_same_value(told: str | None, given: str) -> bool:
+def is_same_value(told: str | None, given: str) -> bool:
     """Whether a config value returned by a broker equals the value that was set. Brokers strip whitespace and reformat numbers."""
     told, given = (told or "").replace(" ", "").lower(), given.replace(" ", "").lower()
     try:

@@ -28,7 +28,7 @@ from kafkalab.ui.shell.actions.exports import Exports
 from kafkalab.ui.shell.actions.help import TITLE, Help
 from kafkalab.ui.shell.actions.palette import CommandPalette
 from kafkalab.ui.shell.actions.palette_entries import palette_entries
-from kafkalab.ui.shell.actions.window_actions import add_window_actions, confirm_undo
+from kafkalab.ui.shell.actions.window_actions import add_window_actions
 from kafkalab.ui.shell.changes.consent import ask_for_consent
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.frame.closing import ClosingOverlay
@@ -131,7 +131,7 @@ class MainWindow(QMainWindow):
         self.registry.is_paused = True
         self.setCentralWidget(self.stage)
         apply_bounds(context)
-        FaultUndo(cluster, gateway, context.undo, partial(confirm_undo, self))
+        FaultUndo(cluster, gateway, context.undo)
         gateway.ask_for_consent = partial(ask_for_consent, context)
         install_features(context)
         self._build_docks()

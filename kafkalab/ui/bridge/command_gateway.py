@@ -24,6 +24,8 @@ from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRejected, TaskFailed
 from kafkalab.lab.plan.own_addresses import network_address
 from kafkalab.ui.bridge.calls import Call, Several, link_of
+from kafkalab.ui.bridge.expectations.expectation import Expectation
+from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.bridge.repeats import Repeats
 from kafkalab.ui.language import ENGLISH, current_language, tr, tr_message
 from kafkalab.ui.model.connecting import ConnectionInstructions, ways_in
@@ -113,6 +115,7 @@ class Reversal(NamedTuple):
 
     undo: Callable[[], SubmittedCommand]
     redo: Callable[[], SubmittedCommand]
+    expectation: Expectation
 
 
 @dataclass(frozen=True, slots=True)
@@ -257,7 +260,7 @@ class CommandGateway(QObject):
 
     def start_workload(self) -> SubmittedCommand:
         """Start the demo traffic: a producer and two consumer groups."""
-        reversal = Reversal(self._restorer(), self.start_workload)
+        reversal = self._switch_reversal(True)
         return self._change_traffic("start_workload", tr("Start the demo traffic"), lambda traffic: traffic.start(), reversal)
 
     def start_workload_if_unused(self) -> SubmittedCommand:
@@ -267,21 +270,19 @@ class CommandGateway(QObject):
 
     def stop_workload(self) -> SubmittedCommand:
         """Stop the demo traffic."""
-        reversal = Reversal(self._restorer(), self.stop_workload)
+        reversal = self._switch_reversal(False)
         return self._change_traffic("stop_workload", tr("Stop the demo traffic"), lambda traffic: traffic.stop(), reversal)
 
     def set_workload_rate(self, records_per_s: float) -> SubmittedCommand:
         """Set the target rate, in records per second."""
-        status = self.workload_status()
-        reversal = None if status is None else _reversal(self.set_workload_rate, status.rate_per_s, records_per_s)
+        reversal = self._setting_reversal(self.set_workload_rate, "rate_per_s", tr("Demo traffic rate"), records_per_s)
         text = tr("Change the demo traffic rate")
         with self.allowing_repeats():
             return self._change_traffic("set_workload_rate", text, lambda traffic: traffic.set_rate(records_per_s), reversal)
 
     def set_workload_acks(self, acks: str) -> SubmittedCommand:
         """Set ``acks``: ``0``, ``1`` or ``all``."""
-        status = self.workload_status()
-        reversal = None if status is None else _reversal(self.set_workload_acks, status.acks, acks)
+        reversal = self._setting_reversal(self.set_workload_acks, "acks", "acks", acks)
         text = tr("Change acks for the demo traffic")
         with self.allowing_repeats():
             return self._change_traffic("set_workload_acks", text, lambda traffic: traffic.set_acks(acks), reversal)
@@ -321,9 +322,18 @@ class CommandGateway(QObject):
         """The status of the demo workload, or None if it has never been started."""
         return None if self._traffic is None else self._traffic.status()
 
-    def _restorer(self) -> Callable[[], SubmittedCommand]:
-        """Return the command that makes the demo traffic run, or not run, as it does now."""
-        return self.start_workload if self.workload_running else self.stop_workload
+    def _switch_reversal(self, is_on: bool) -> Reversal:
+        submit = {True: self.start_workload, False: self.stop_workload}
+        was_on = self.workload_running
+        subject = Observed("demo traffic", tr("Demo traffic"), lambda: self.workload_running)
+        return Reversal(submit[was_on], submit[is_on], Expectation.of_value(subject, was_on, is_on))
+
+    def _setting_reversal(self, submit: Callable[[Value], SubmittedCommand], field: str, name: str, new: Value) -> Reversal | None:
+        if (status := self.workload_status()) is None:
+            return None
+        old = getattr(status, field)
+        subject = Observed(("demo traffic", field), name, lambda: getattr(self.workload_status(), field, None))
+        return Reversal(partial(submit, old), partial(submit, new), Expectation.of_value(subject, old, new))
 
     def _change_traffic(self, name: str, text: str, change: Callable[[Traffic], object], reversal: Reversal | None) -> SubmittedCommand:
         return self._run(name, Link.cluster(), text, lambda: change(self._ensure_traffic()), reversal=reversal)
@@ -425,10 +435,6 @@ class CommandGateway(QObject):
         for on_result in (result.command.on_result, *listeners):
             if on_result is not None and not self._closed:
                 on_result(result)
-
-
-def _reversal(submit: Callable[[Value], SubmittedCommand], old: Value, new: Value) -> Reversal:
-    return Reversal(partial(submit, old), partial(submit, new))
 
 
 def describe_failure(tried: str, error: Exception, *, has_steps: bool = False) -> CommandFailure:

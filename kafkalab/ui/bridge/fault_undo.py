@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Iterator
 from typing import Final
 
 from PySide6.QtCore import QObject
@@ -11,7 +10,7 @@ from PySide6.QtCore import QObject
 from kafkalab.engine.telemetry.levels import LinkState
 from kafkalab.ui.bridge.calls import Call, Several, call, party
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
-from kafkalab.ui.bridge.undo import AskFirst, UndoStack
+from kafkalab.ui.bridge.undo import UndoStack
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.faults import CLIENTS
@@ -33,19 +32,12 @@ _OUTAGES: Final = ("kill", "stop", "pause")
 
 
 class FaultUndo(QObject):
-    """Tells the undo stack how to restore the state that the cluster had before each fault.
+    """Tells the undo stack how to restore the state that the cluster had before each fault."""
 
-    :param confirm: shows a question and its details, and calls the given function if the user agrees.
-    """
-
-    def __init__(
-        self, cluster: ClusterModel, gateway: CommandGateway, stack: UndoStack, confirm: Callable[[str, str, Callable[[], object]], object]
-    ) -> None:
+    def __init__(self, cluster: ClusterModel, gateway: CommandGateway, stack: UndoStack) -> None:
         super().__init__(stack)
         self._cluster = cluster
-        self._gateway = gateway
         self._stack = stack
-        self._confirm = confirm
         gateway.started.connect(self._started)
         gateway.finished.connect(self._finished)
 
@@ -56,13 +48,9 @@ class FaultUndo(QObject):
         if not (back := [undo for step in calls for undo in _undo_calls(step, self._cluster)]):
             return
         undo = Several(back, tr("Undo: {change}").format(change=command.text), "; ".join(step.python for step in back))
-        if outages := [tr_message(step.text(self._cluster.node_name)) for step in back if step.name in _OUTAGES]:
-            question = tr("Undo “{change}”?").format(change=command.text)
-            details = tr("This takes the node down again: {commands}.").format(commands=", ".join(outages))
-            ask = partial(self._confirm, question, details, partial(self._gateway.do, undo))
-            self._stack.make_reversible(command.asked, AskFirst(undo, ask))
-        else:
-            self._stack.make_reversible(command.asked, undo)
+        outages = [tr_message(step.text(self._cluster.node_name)) for step in back if step.name in _OUTAGES]
+        warning = tr("This takes the node down again: {commands}.").format(commands=", ".join(outages)) if outages else ""
+        self._stack.make_reversible(command.asked, undo, warning=warning)
 
     def _finished(self, result: CommandResult) -> None:
         # A rule has no id until it is added, and Redo gives it a new one.

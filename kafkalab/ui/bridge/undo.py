@@ -3,6 +3,9 @@
 Every command that passes through the gateway becomes a step, whoever sends it. A step is irreversible until someone says how to revert it,
 and Undo never skips a step. A feature that knows nothing about undo therefore cannot make Undo revert an older change.
 
+Every reversible step has an :class:`Expectation`: the values that it overwrote and those that it left. Undo and Redo compare it with the
+present first, and ask if anything has changed.
+
 ``QUndoStack`` is not used, because it assumes that each step succeeds immediately. Cluster commands take time and can be rejected. In this
 module, a step moves between the undo and redo stacks only after the cluster has confirmed it.
 """
@@ -13,13 +16,18 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.ui.bridge.calls import Call, Several
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
+from kafkalab.ui.bridge.expectations.expectation import ANY_STATE, NO_SURPRISES, Expectation, Surprises
+from kafkalab.ui.bridge.jobs import Jobs
+from kafkalab.ui.bridge.undo_checker import Checker
 from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.cluster import ClusterModel
 
 STEPS_MAX: Final = 100
 _ONLY_READING: Final = frozenset({"propose_plan"})
@@ -54,8 +62,25 @@ class _Step:
     text: str
     undo: Change | None = None
     redo: Change | None = None
+    expectation: Expectation = ANY_STATE
+    warning: str = ""
+    """Why Undo asks even if nothing has changed."""
     command: SubmittedCommand | None = None
+    result: CommandResult | None = None
     is_running: bool = False
+
+    def expected(self, *, is_undo: bool) -> Expectation:
+        return self.expectation if is_undo else self.expectation.reversed()
+
+
+class UndoQuestion(NamedTuple):
+    """What the user is asked before Undo or Redo goes on."""
+
+    text: str
+    details: str
+    button: str
+    surprises: Surprises
+    agree: Callable[[], object]
 
 
 class _Replay(NamedTuple):
@@ -76,9 +101,15 @@ class UndoStack(QObject):
     part of the cluster may not be on screen.
     """
 
-    def __init__(self, gateway: CommandGateway, parent: QObject | None = None) -> None:
+    asking = Signal(object)
+    """Emitted with an :class:`UndoQuestion`. Nothing happens unless its ``agree`` is called."""
+
+    def __init__(self, gateway: CommandGateway, cluster: ClusterModel, jobs: Jobs, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._gateway = gateway
+        self._cluster = cluster
+        self._checker = Checker(gateway, jobs)
+        self._is_checking = False
         self._done: deque[_Step] = deque(maxlen=STEPS_MAX)
         self._undone: deque[_Step] = deque()
         self._replays: dict[int, _Replay] = {}  # keyed by the number of the command that is undoing or redoing the step
@@ -89,7 +120,7 @@ class UndoStack(QObject):
     @property
     def is_replaying(self) -> bool:
         """Whether an undo or redo is waiting for the cluster."""
-        return bool(self._replays)
+        return self._is_checking or bool(self._replays)
 
     @property
     def is_busy(self) -> bool:
@@ -113,24 +144,37 @@ class UndoStack(QObject):
 
     # --- recording -----------------------------------------------------------------------------
 
-    def do(self, asked: Call | Several, undo: Change, on_result: Callable[[CommandResult], object] | None = None) -> SubmittedCommand:
+    def do(
+        self, asked: Call | Several, undo: Call | Several, on_result: Callable[[CommandResult], object] | None = None
+    ) -> SubmittedCommand:
         """Run a command that ``undo`` reverts."""
         command = self._gateway.do(asked, on_result)
         self.make_reversible(asked, undo)
         return command
 
-    def make_reversible(self, asked: Call | Several, undo: Change, redo: Change | None = None) -> None:
-        """Say how to revert a command that has been sent to the gateway. By default, Redo sends the command again."""
+    def make_reversible(
+        self, asked: Call | Several, undo: Call | Several | AskFirst, redo: Change | None = None, *, warning: str = ""
+    ) -> None:
+        """Say how to revert a command that has been sent to the gateway. By default, Redo sends the command again.
+
+        The step expects the values that ``asked`` gives to everything that ``undo`` overwrites.
+
+        :param warning: if set, Undo always asks, with this text.
+        """
         for step in reversed(self._done):
             if step.command is not None and step.command.asked is asked:
                 step.undo = undo
                 step.redo = redo or asked
+                step.warning = warning
+                step.expectation = Expectation.of_undo(undo.asked if isinstance(undo, AskFirst) else undo, self._cluster)
+                if step.result is not None:
+                    self._note_result(step, step.result)
                 self.changed.emit()
                 return
 
-    def push(self, text: str, undo: Change, redo: Change) -> None:
+    def push(self, text: str, undo: Change, redo: Change, expectation: Expectation) -> None:
         """Record a reversible change that does not pass through the gateway."""
-        self._add(_Step(text, undo, redo))
+        self._add(_Step(text, undo, redo, expectation))
 
     def push_irreversible(self, text: str) -> None:
         """Record an irreversible change that does not pass through the gateway."""
@@ -140,6 +184,10 @@ class UndoStack(QObject):
         """Drop the steps that Redo would reapply, because they no longer fit the cluster."""
         self._undone.clear()
         self.changed.emit()
+
+    def observe(self) -> None:
+        """Call this whenever the model has changed."""
+        self._checker.observe()
 
     @contextmanager
     def unrecorded(self) -> Iterator[None]:
@@ -173,6 +221,7 @@ class UndoStack(QObject):
             if command.reversal is not None:
                 step.undo = _Submit(command.reversal.undo)
                 step.redo = _Submit(command.reversal.redo)
+                step.expectation = command.reversal.expectation
             self._add(step)
 
     def _command_finished(self, result: CommandResult) -> None:
@@ -180,9 +229,11 @@ class UndoStack(QObject):
         if (replayed := self._replays.pop(command.number, None)) is not None:
             # If the command failed, the step stays where it is, so that the user can remove the obstacle and try again.
             if result.ok:
-                self._move(replayed.step, is_undo=replayed.is_undo)
-                text = tr("Undone: {change}") if replayed.is_undo else tr("Reapplied: {change}")
-                self.reported.emit(text.format(change=replayed.step.text))
+                if replayed.is_undo:
+                    self._checker.note_applied(replayed.step.expectation.reversed())
+                else:
+                    self._note_result(replayed.step, result)
+                self._finish_replay(replayed)
         elif (step := next((step for step in self._done if step.command is command), None)) is not None:
             self._settle(step, result)
         self.changed.emit()
@@ -191,6 +242,7 @@ class UndoStack(QObject):
         step.is_running = False
         asked = result.command.asked
         if result.ok:
+            self._note_result(step, result)
             self._undone.clear()
         elif isinstance(asked, Several) and len(asked.calls) > 1:
             # Some of the commands may have taken effect.
@@ -198,6 +250,12 @@ class UndoStack(QObject):
             self._undone.clear()
         else:
             self._done.remove(step)
+
+    def _note_result(self, step: _Step, result: CommandResult) -> None:
+        step.result = result
+        if step.undo is not None and (asked := result.command.asked) is not None:
+            step.expectation = step.expectation.after_command(asked, result.value, self._cluster)
+            self._checker.note_applied(step.expectation)
 
     # --- replaying -----------------------------------------------------------------------------
 
@@ -208,16 +266,59 @@ class UndoStack(QObject):
             if step.undo is None:
                 self.reported.emit(_refusal(step))
             else:
-                self._replay(step, step.undo, is_undo=True)
+                self._check(_Replay(step, is_undo=True))
 
     def redo(self) -> None:
         """Reapply the most recently undone change."""
         if self._undone and not self.is_busy:
-            step = self._undone[-1]
-            assert step.redo is not None, "only reversible steps are undone"
-            self._replay(step, step.redo, is_undo=False)
+            self._check(_Replay(self._undone[-1], is_undo=False))
 
-    def _replay(self, step: _Step, change: Change, *, is_undo: bool) -> None:
+    def _is_next(self, replay: _Replay) -> bool:
+        """Whether a step is still the next one. The user can make another change during its check."""
+        steps = self._done if replay.is_undo else self._undone
+        return bool(steps) and steps[-1] is replay.step and not self.is_busy
+
+    def _check(self, replay: _Replay, accepted: Surprises | None = None) -> None:
+        """Replay a step if everything is as it expects, or as the user has ``accepted``. Otherwise, ask."""
+
+        def decide(surprises: Surprises | None) -> None:
+            self._is_checking = False
+            if surprises is not None and self._is_next(replay):
+                warning = replay.step.warning if replay.is_undo and not surprises.is_already_done else ""
+                if surprises != accepted and (surprises != NO_SURPRISES or warning):
+                    self._ask(replay, surprises, warning)
+                elif surprises.is_already_done:
+                    self._finish_replay(replay)
+                else:
+                    with self._gateway.allowing_repeats():
+                        self._replay(replay.step, is_undo=replay.is_undo)
+            self.changed.emit()
+
+        if not self._is_next(replay):
+            return
+        if accepted is not None and accepted.failure:
+            decide(accepted)
+            return
+        self._is_checking = True
+        self._checker.check(replay.step.expected(is_undo=replay.is_undo), decide)
+        self.changed.emit()
+
+    def _ask(self, replay: _Replay, surprises: Surprises, warning: str) -> None:
+        text = tr("Undo “{change}”?") if replay.is_undo else tr("Redo “{change}”?")
+        details = "\n".join(filter(None, (*surprises.sentences(self._cluster), warning)))
+        button = tr("Undo") if replay.is_undo else tr("Redo")
+        # The answer leads to another check, because things can change while the question is open.
+        agree = partial(self._check, replay, surprises)
+        self.asking.emit(UndoQuestion(text.format(change=replay.step.text), details, button, surprises, agree))
+
+    def _finish_replay(self, replay: _Replay) -> None:
+        self._move(replay.step, is_undo=replay.is_undo)
+        text = tr("Undone: {change}") if replay.is_undo else tr("Reapplied: {change}")
+        self.reported.emit(text.format(change=replay.step.text))
+
+    def _replay(self, step: _Step, *, is_undo: bool) -> None:
+        change = step.undo if is_undo else step.redo
+        assert change is not None, "only reversible steps are replayed"
         if isinstance(change, AskFirst):
             change.ask()
         elif isinstance(change, Call | Several):
@@ -229,7 +330,6 @@ class UndoStack(QObject):
             with self.unrecorded():
                 change()
             self._move(step, is_undo=is_undo)
-        self.changed.emit()
 
     def _move(self, step: _Step, *, is_undo: bool) -> None:
         """Move a step that was undone or redone to the other stack. The user may have made further changes while it was replayed."""

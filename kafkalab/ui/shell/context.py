@@ -117,7 +117,7 @@ class WindowContext(QObject):
         self.registry = ActionRegistry(window)
         self.shortcuts = Shortcuts(self.registry, self.saved)
         self.jobs = Jobs(self)
-        self.undo = UndoStack(gateway, self)
+        self.undo = UndoStack(gateway, live, self.jobs, self)
         self.stage = Stage()
         self.top_bar = TopBar(cluster, has_cluster=has_cluster)
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
@@ -141,6 +141,7 @@ class WindowContext(QObject):
         self.player.jumped.connect(self.moment_changed)
         gateway.why_not = self.registry.why_no_commands = self._why_no_commands
         self._undo_report = ""
+        self.frame_changed.connect(self.undo.observe)
         self.undo.reported.connect(self._tell_undo_report)
         self.undo.recorded.connect(self._dismiss_undo_report)
         self.jobs.changing.connect(lambda text: self.undo.push_irreversible(text.removesuffix("…")))

@@ -13,6 +13,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.lab.commands.cluster import CLIENT_COMMANDS
 from kafkalab.ui.bridge.calls import Call, Several, call
+from kafkalab.ui.bridge.expectations.expectation import ANY_STATE
 from kafkalab.ui.bridge.record_losses import KEEP_RECORDS, LOSSES, loss_of
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.changes.change_dialog import confirm
@@ -77,7 +78,7 @@ def test_return_is_not_enough_and_one_confirmation_is(window: MainWindow, qtbot:
 @pytest.mark.integration
 def test_undo_asks_too_and_can_be_canceled(window: MainWindow, qtbot: QtBot) -> None:
     undo = window.context.undo
-    undo.push("Rewind", SKIP, SKIP)
+    undo.push("Rewind", SKIP, SKIP, ANY_STATE)
     undo.undo()
     (dialog,) = open_dialogs(window)
     dialog.reject()

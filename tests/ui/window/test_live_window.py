@@ -6,6 +6,7 @@ import pytest
 
 from kafkalab.ui.bridge.calls import call, parse_order
 from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.bridge.expectations.expectation import ANY_STATE
 from kafkalab.ui.model.core.states import NodeState
 from tests.support.window.live_window import LiveWindow, live, window_lab
 
@@ -54,7 +55,7 @@ def test_a_rejected_change_adds_no_undo_step_and_a_rejected_undo_is_reported(liv
     stack.do(call("kill", 77), call("restart", 77))
     live.wait(lambda: "Could not kill" in banner.text())
     assert not stack.undo_text
-    stack.push("Pause", call("resume", 77), call("pause", 77))
+    stack.push("Pause", call("resume", 77), call("pause", 77), ANY_STATE)
     live.trigger("edit.undo")
     live.wait(lambda: "Could not resume" in banner.text())
     assert (stack.undo_text, stack.redo_text, stack.is_replaying) == ("Pause", "", False)

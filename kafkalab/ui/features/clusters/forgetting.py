@@ -7,6 +7,8 @@ from functools import partial
 from PySide6.QtGui import QAction
 
 from kafkalab.analysis.remembered import RememberedApplication
+from kafkalab.ui.bridge.expectations.expectation import Expectation
+from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.itemmodels.tables import natural
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
@@ -54,7 +56,9 @@ def forget(context: WindowContext, name: str) -> None:
         context.stage.banner.dismiss()
 
     history.edit(forgetting)
-    context.undo.push(tr("Forget {name}").format(name=application.label), undo, partial(history.edit, forgetting))
+    subject = Observed(("application", name), application.label, partial(_is_running, context, name), words=None)
+    text = tr("Forget {name}").format(name=application.label)
+    context.undo.push(text, undo, partial(history.edit, forgetting), Expectation.of_value(subject, False, False))
     if context.stage.current == CLIENT:
         context.show_page(CLIENTS, "all")
     used = {group_id for other in cluster.applications.values() if other is not application for group_id in other.groups}
@@ -80,6 +84,11 @@ def _deleting(context: WindowContext, group: Link) -> QAction:
     action.triggered.connect(delete)
     context.stage.banner.dismissed.connect(action.deleteLater)
     return action
+
+
+def _is_running(context: WindowContext, name: str) -> bool:
+    application = context.cluster.applications.get(name)
+    return application is not None and application.is_running
 
 
 def _forget(name: str, run: LatestRun, model: ClusterModel) -> None:

@@ -6,6 +6,7 @@ from functools import partial
 from typing import Final, cast
 
 from kafkalab.analysis.remembered import Arrangement
+from kafkalab.ui.bridge.expectations.expectation import ANY_STATE
 from kafkalab.ui.features.flow.tab import FlowTab
 from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr
@@ -56,7 +57,7 @@ def install(context: WindowContext) -> None:
         show_flow(context)
         view = cast("FlowTab", tab.content()).project_page.view
         afresh = partial(view.rearrange, Arrangement())
-        context.undo.push(tr("Rearrange the project graph"), partial(view.rearrange, context.services.arrangement), afresh)
+        context.undo.push(tr("Rearrange the project graph"), partial(view.rearrange, context.services.arrangement), afresh, ANY_STATE)
         afresh()
 
     tip = tr("Chooses new places for the applications and topics, which otherwise keep their order")

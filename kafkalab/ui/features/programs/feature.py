@@ -9,6 +9,8 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.ui.bridge.expectations.expectation import Expectation
+from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.bridge.programs import PRESETS, ClientProgram, Kind, ProgramPreset, Programs, ProgramSpec, ProgramState
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
@@ -157,7 +159,10 @@ class _Actions:
         remove = partial(self._programs.remove, program.spec.name)
         with self._context.undo.unrecorded():
             remove()
-        self._context.undo.push(tr("Remove client"), partial(self._programs.add, [program.spec], start=False), remove)
+        name = program.spec.name
+        subject = Observed(("client", name), name, lambda: getattr(self._programs.roster.named(name), "spec", None), words=None)
+        add = partial(self._programs.add, [program.spec], start=False)
+        self._context.undo.push(tr("Remove client"), add, remove, Expectation.of_value(subject, program.spec, None))
 
     def _show_requests(self, program: ClientProgram) -> None:
         self._context.services.show_client(program.spec.name)

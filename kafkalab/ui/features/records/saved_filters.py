@@ -8,6 +8,8 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QInputDialog, QLineEdit, QMenu, QPushButton
 
+from kafkalab.ui.bridge.expectations.expectation import Expectation
+from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.bridge.saved_items import FILTERS
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
@@ -74,7 +76,8 @@ class SavedFilters(QPushButton):
     def _change(self, title: str, name: str, text: str | None) -> None:
         before = self.saved().get(name)
         self._store(name, text)
-        self._context.undo.push(title.format(name=name), partial(self._store, name, before), partial(self._store, name, text))
+        expectation = Expectation.of_value(Observed(FILTERS + name, name, lambda: self.saved().get(name)), before, text)
+        self._context.undo.push(title.format(name=name), partial(self._store, name, before), partial(self._store, name, text), expectation)
 
     def _store(self, name: str, text: str | None) -> None:
         self._context.saved.put(FILTERS + name, text)

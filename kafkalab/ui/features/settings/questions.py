@@ -11,7 +11,7 @@ from kafkalab.client import tool_lines
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import Changes, Setting, describe_broker_defaults, describe_topic
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.bridge.undo import AskFirst, Change
+from kafkalab.ui.bridge.undo import AskFirst
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.diagnoses.forecast import RETENTION_SETTINGS, forecast, loss_words, risk_words
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog, confirm
@@ -89,7 +89,7 @@ def push_undo(context: WindowContext, asked: Call, settings: Mapping[str, Settin
     topic, changes = _altered_by(asked)
     old = {name: settings[name].own_value for name in changes if name in settings}
 
-    def step(before: Changes, after: Changes) -> Change:
+    def step(before: Changes, after: Changes) -> Call | AskFirst:
         # Undo and redo need confirmation if they would tighten a retention limit. Otherwise, a single keystroke could delete records.
         command = alteration(topic, after)
         present = _effective_values(settings, before)

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction, QGuiApplication, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication, QMainWindow, QMessageBox, QWidget
 
+from kafkalab.ui.bridge.undo import UndoQuestion
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
@@ -113,12 +113,13 @@ def _add_undo_actions(context: WindowContext) -> None:
         ),
     )
     stack.changed.connect(context.registry.refresh)
+    stack.asking.connect(partial(_confirm_undo, context.window))
 
 
-def confirm_undo(window: QWidget, question: str, details: str, undo: Callable[[], object]) -> None:
-    """Ask before a harmful undo. Cancel is the default."""
-    box = warning_box(window, question, details)
-    box.addButton(tr("Undo"), QMessageBox.ButtonRole.AcceptRole).clicked.connect(lambda: undo())
+def _confirm_undo(window: QWidget, question: UndoQuestion) -> None:
+    """Ask before a harmful undo or redo. Cancel is the default."""
+    box = warning_box(window, question.text, question.details)
+    box.addButton(question.button, QMessageBox.ButtonRole.AcceptRole).clicked.connect(lambda: question.agree())
     box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole))
     box.open()
 

@@ -10,6 +10,8 @@ from PySide6.QtCore import QByteArray, QObject, QSize, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QInputDialog, QMenu
 
+from kafkalab.ui.bridge.expectations.expectation import ANY_STATE, Expectation
+from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.bridge.saved_items import LAYOUTS, encoded_layout
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import TRACE
@@ -139,11 +141,13 @@ class Layouts(QObject):
         put = partial(self._context.saved.put, LAYOUTS + name)
         # An undo step is needed only if an existing layout is overwritten or deleted.
         if before := self._context.saved.text(LAYOUTS + name, ""):
-            self._context.undo.push(text, partial(put, before), partial(put, docks))
+            subject = Observed(LAYOUTS + name, name, lambda: self._context.saved.text(LAYOUTS + name, "") or None, words=None)
+            self._context.undo.push(text, partial(put, before), partial(put, docks), Expectation.of_value(subject, before, docks))
         put(docks)
 
     def _change(self, text: str, arrange: Callable[[], object]) -> None:
-        self._context.undo.push(text, partial(self._restore, self._window.saveState(), self._context.appearance.zoom_level), arrange)
+        restore = partial(self._restore, self._window.saveState(), self._context.appearance.zoom_level)
+        self._context.undo.push(text, restore, arrange, ANY_STATE)
         arrange()
 
     def _restore(self, docks: QByteArray, zoom_level: float) -> None:
