@@ -114,18 +114,18 @@ def test_an_irreversible_change_ends_redo(qtbot: QtBot, window: MainWindow, send
     assert window.context.undo.redo_text == ""
 
 
-@pytest.mark.parametrize(("command", "outage"), [("restart", "kill"), ("resume", "pause")])
+@pytest.mark.parametrize(("command", "outage", "node_id"), [("restart", "kill", 2), ("resume", "pause", 1)])
 def test_undo_asks_before_it_takes_a_node_down(
-    qtbot: QtBot, window: MainWindow, host: NotingHost, send: Send, command: str, outage: str
+    qtbot: QtBot, window: MainWindow, host: NotingHost, send: Send, command: str, outage: str, node_id: int
 ) -> None:
-    send(call(command, 2))
+    send(call(command, node_id))
     press(qtbot, window, "edit.undo")
     answer(qtbot, window, QMessageBox.ButtonRole.RejectRole)
-    assert host.asked == [(command, 2)]
+    assert host.asked == [(command, node_id)]
     press(qtbot, window, "edit.undo")
     answer(qtbot, window, QMessageBox.ButtonRole.AcceptRole)
     press(qtbot, window, "edit.redo")
-    assert host.asked == [(command, 2), (outage, 2), (command, 2)]
+    assert host.asked == [(command, node_id), (outage, node_id), (command, node_id)]
 
 
 def test_the_demo_traffic_is_switched_back_on_the_way_to_an_earlier_change(

@@ -82,7 +82,7 @@ def dialog(live: LiveWindow, kind: type[D]) -> D:
 
 
 def settle(live: LiveWindow) -> None:
-    live.wait(lambda: not live.context.gateway.under_way)
+    live.wait(lambda: not live.context.gateway.under_way and not live.context.undo.is_busy)
 
 
 def cells(table: QTableView, *columns: int) -> list[tuple[str, ...]]:
@@ -140,10 +140,12 @@ def test_undo_asks_before_it_shortens_retention(live: LiveWindow) -> None:
     live.wait(lambda: tab.field.text() == "30 d")
     settle(live)
     live.context.undo.undo()
-    assert not live.context.gateway.under_way
+    settle(live)
+    assert tab.field.text() == "30 d"
     dialog(live, ConfirmDialog).reject()
     assert not live.context.undo.redo_text
     live.context.undo.undo()
+    settle(live)
     type_in(dialog(live, ConfirmDialog), "archive", enter=True)
     live.wait(lambda: tab.field.text() == "7 d" and live.context.undo.redo_text)
 
