@@ -37,6 +37,12 @@ def _theme_is_light(qapp: QApplication) -> None:
 
 
 @pytest.fixture(autouse=True)
+def _no_double_clicks(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a test repeat a finished command at once. Otherwise, that would count as a double click on a fast machine."""
+    monkeypatch.setattr("kafkalab.ui.bridge.repeats.DOUBLE_CLICK_S", 0)
+
+
+@pytest.fixture(autouse=True)
 def _pointer_is_in_the_corner(qapp: QApplication) -> None:
     """Reset the pointer position. A page's layout is frozen while the pointer is over the page, so a position left over from an earlier
     test would affect the layout.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
 from typing import Final, Generic, NamedTuple, TypeVar
 
 Run = TypeVar("Run")
@@ -21,8 +20,7 @@ class _Begun(NamedTuple, Generic[Run]):
 class Repeats(Generic[Run]):
     """Remembers the running requests. Requests are compared with ``==``, and runs by identity."""
 
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        self._clock = clock
+    def __init__(self) -> None:
         self._running: list[_Begun[Run]] = []
         self._latest: _Begun[Run] | None = None
 
@@ -33,12 +31,12 @@ class Repeats(Generic[Run]):
     def repeated(self, request: object) -> Run | None:
         """Like :meth:`running`, but also return a run that succeeded between the two clicks of a double click."""
         latest = self._latest
-        if latest is not None and latest.request == request and self._clock() - latest.at_s < DOUBLE_CLICK_S:
+        if latest is not None and latest.request == request and time.monotonic() - latest.at_s < DOUBLE_CLICK_S:
             return latest.run
         return self.running(request)
 
     def begin(self, request: object, run: Run) -> None:
-        self._latest = _Begun(request, run, self._clock())
+        self._latest = _Begun(request, run, time.monotonic())
         self._running.append(self._latest)
 
     def end(self, run: Run, *, has_failed: bool) -> None:

@@ -151,8 +151,9 @@ def test_a_dialog_stays_open_until_the_cluster_answers(context: WindowContext) -
     dialog.submit()
     assert [command.link for command in context.gateway.under_way] == [Link.between(1, 2)], "once, however often it is clicked"
     dialog.refused("There is no node 2")
+    assert not dialog.is_running
     dialog.submit()
-    assert len(context.gateway.under_way) == 2
+    assert dialog.is_running
 
 
 def test_the_default_corrects_a_wrong_clock(context: WindowContext) -> None:

@@ -20,11 +20,6 @@ __all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
 
 
-@pytest.fixture(autouse=True)
-def slow_clicks(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(repeats, "DOUBLE_CLICK_S", 0)
-
-
 @pytest.fixture
 def double_clicks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(repeats, "DOUBLE_CLICK_S", math.inf)
