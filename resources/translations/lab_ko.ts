@@ -2160,10 +2160,6 @@
       <translation>노드 {node_id}은(는) {role}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
     </message>
     <message>
-      <source>Upgrading kraft.version</source>
-      <translation>kraft.version 올리기</translation>
-    </message>
-    <message>
       <source>Adding controller {node_id}</source>
       <translation>컨트롤러 {node_id} 추가</translation>
     </message>
@@ -2174,6 +2170,10 @@
     <message>
       <source>Removing controller {node_id}</source>
       <translation>컨트롤러 {node_id} 제거</translation>
+    </message>
+    <message>
+      <source>Upgrading kraft.version</source>
+      <translation>kraft.version 올리기</translation>
     </message>
     <message>
       <source>Controllers cannot be added or removed while the cluster uses ZooKeeper.</source>

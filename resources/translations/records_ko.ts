@@ -1382,6 +1382,10 @@
       <translation>{topic} 토픽은 내부 토픽입니다.</translation>
     </message>
     <message>
+      <source>Its wrapper has no value, and the original is no longer in the log.</source>
+      <translation>래퍼에 값이 없고, 원본도 더 이상 로그에 없습니다.</translation>
+    </message>
+    <message>
       <source>It has no key or value, and the original is no longer in the log.</source>
       <translation>키와 값이 없고, 원본도 더 이상 로그에 없습니다.</translation>
     </message>
@@ -1466,6 +1470,22 @@
     <message>
       <source>This sends {sent}, but the recent values in {topic} are {usual}. Its consumers may fail to read it.</source>
       <translation>보내는 값은 {sent}이지만 {topic}의 최근 값은 {usual}입니다. 컨슈머가 읽지 못할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>This sends a value with schema ID {sent}, but the recent values in {topic} have {usual}.</source>
+      <translation>스키마 ID가 {sent}인 값을 전송하지만, {topic}의 최근 값은 스키마 ID가 {usual}입니다.</translation>
+    </message>
+    <message>
+      <source>This sends a value with other fields than the recent values in {topic}.</source>
+      <translation>{topic}의 최근 값과 필드가 다른 값을 전송합니다.</translation>
+    </message>
+    <message>
+      <source>Missing fields: {names}.</source>
+      <translation>누락된 필드: {names}.</translation>
+    </message>
+    <message>
+      <source>Additional fields: {names}.</source>
+      <translation>추가된 필드: {names}.</translation>
     </message>
   </context>
   <context>

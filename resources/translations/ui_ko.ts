@@ -24,6 +24,10 @@
       <translation>데모 트래픽 중지</translation>
     </message>
     <message>
+      <source>Demo traffic rate</source>
+      <translation>데모 트래픽 속도</translation>
+    </message>
+    <message>
       <source>Change the demo traffic rate</source>
       <translation>데모 트래픽 속도 변경</translation>
     </message>
@@ -34,6 +38,10 @@
     <message>
       <source>Reset the demo</source>
       <translation>데모 재설정</translation>
+    </message>
+    <message>
+      <source>Demo traffic</source>
+      <translation>데모 트래픽</translation>
     </message>
     <message>
       <source>Demo traffic is not available in this window.</source>
@@ -65,14 +73,140 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/expectations/effects.py</name>
+    <message>
+      <source>running</source>
+      <translation>실행 중</translation>
+    </message>
+    <message>
+      <source>paused</source>
+      <translation>일시 정지됨</translation>
+    </message>
+    <message>
+      <source>not running</source>
+      <translation>실행 안 됨</translation>
+    </message>
+    <message>
+      <source>Clock of {node}</source>
+      <translation>{node}의 시계</translation>
+    </message>
+    <message>
+      <source>Schema registry</source>
+      <translation>스키마 레지스트리</translation>
+    </message>
+    <message>
+      <source>Remove exited members automatically</source>
+      <translation>종료된 멤버 자동 제거</translation>
+    </message>
+    <message>
+      <source>Rule {id}</source>
+      <translation>규칙 {id}</translation>
+    </message>
+    <message>
+      <source>no fault</source>
+      <translation>이상 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/expectations/expectation.py</name>
+    <message>
+      <source>KafkaLab could not check whether anything has changed since: {reason}</source>
+      <translation>그 이후에 변경된 내용이 있는지 확인하지 못했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>The topic {topic} was deleted.</source>
+      <translation>{topic} 토픽이 삭제되었습니다.</translation>
+    </message>
+    <message>
+      <source>The topic {topic} was deleted and created again.</source>
+      <translation>{topic} 토픽이 삭제된 후 다시 생성되었습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>There are {n} more changes.</source>
+      <translation>
+        <numerusform>변경 사항이 {n}개 더 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>The group reads up to {n} records again.</source>
+      <translation>
+        <numerusform>그룹이 레코드를 최대 {n}개 다시 읽습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>The group skips up to {n} records.</source>
+      <translation>
+        <numerusform>그룹이 레코드를 최대 {n}개 건너뜁니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Without a committed offset, the position depends on auto.offset.reset.</source>
+      <translation>커밋된 오프셋이 없으면 auto.offset.reset에 따라 위치가 정해집니다.</translation>
+    </message>
+    <message>
+      <source>{subject}: changed since this step.</source>
+      <translation>{subject}: 이 단계 이후에 변경되었습니다.</translation>
+    </message>
+    <message>
+      <source>{subject}: already changed from {expected} to {found}.</source>
+      <translation>{subject}: 이미 변경되었습니다({expected} → {found}).</translation>
+    </message>
+    <message>
+      <source>{subject}: changed from {expected} to {found}, and would be set to {wanted}.</source>
+      <translation>{subject}: 변경되었습니다({expected} → {found}). 계속하면 설정되는 값: {wanted}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/expectations/subjects.py</name>
+    <message>
+      <source>on</source>
+      <comment>switch</comment>
+      <translation>켜짐</translation>
+    </message>
+    <message>
+      <source>off</source>
+      <comment>switch</comment>
+      <translation>꺼짐</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <comment>value</comment>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>present</source>
+      <translation>있음</translation>
+    </message>
+    <message>
+      <source>absent</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>Offset of {group} in {partition}</source>
+      <translation>{partition}의 {group} 오프셋</translation>
+    </message>
+    <message>
+      <source>{config} of {topic}</source>
+      <translation>{topic}의 {config}</translation>
+    </message>
+    <message>
+      <source>the default</source>
+      <translation>기본값</translation>
+    </message>
+    <message>
+      <source>Replicas of {partition}</source>
+      <translation>{partition}의 복제본</translation>
+    </message>
+    <message>
+      <source>ACL for {principal}</source>
+      <translation>{principal}의 ACL</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/bridge/fault_undo.py</name>
     <message>
       <source>Undo: {change}</source>
       <translation>실행 취소: {change}</translation>
-    </message>
-    <message>
-      <source>Undo “{change}”?</source>
-      <translation>“{change}” 작업을 실행 취소할까요?</translation>
     </message>
     <message>
       <source>This takes the node down again: {commands}.</source>
@@ -215,6 +349,22 @@
       <translation>Kafka에서는 파티션을 제거할 수 없습니다.</translation>
     </message>
     <message>
+      <source>Undo “{change}”?</source>
+      <translation>“{change}” 작업을 실행 취소할까요?</translation>
+    </message>
+    <message>
+      <source>Redo “{change}”?</source>
+      <translation>“{change}” 작업을 다시 실행할까요?</translation>
+    </message>
+    <message>
+      <source>Undo</source>
+      <translation>실행 취소</translation>
+    </message>
+    <message>
+      <source>Redo</source>
+      <translation>다시 실행</translation>
+    </message>
+    <message>
       <source>Undone: {change}</source>
       <translation>실행 취소함: {change}</translation>
     </message>
@@ -229,6 +379,13 @@
     <message>
       <source>Cannot undo “{change}” or any earlier change. {reason}</source>
       <translation>“{change}” 작업과 그 이전의 변경은 실행 취소할 수 없습니다. {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/undo_checker.py</name>
+    <message>
+      <source>Checking for later changes…</source>
+      <translation>이후 변경 사항 확인 중…</translation>
     </message>
   </context>
   <context>

@@ -129,6 +129,12 @@
       </translation>
     </message>
     <message numerus="yes">
+      <source>Send the originals instead of their wrappers ({n} records)</source>
+      <translation>
+        <numerusform>래퍼 대신 원본 전송(레코드 {n}개)</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
       <source>Resend {n} records</source>
       <translation>
         <numerusform>레코드 {n}개 재전송</numerusform>
@@ -629,6 +635,10 @@
       <source>Send the dead letter</source>
       <translation>데드 레터 전송</translation>
     </message>
+    <message>
+      <source>Send the wrapped original</source>
+      <translation>래퍼 안의 원본 전송</translation>
+    </message>
     <message numerus="yes">
       <source>Apply to all {n} uncertain records</source>
       <translation>
@@ -728,6 +738,22 @@
       <translation>✓ 보냄</translation>
     </message>
     <message>
+      <source>different format</source>
+      <translation>형식이 다름</translation>
+    </message>
+    <message>
+      <source>different schema</source>
+      <translation>다른 스키마</translation>
+    </message>
+    <message>
+      <source>different fields</source>
+      <translation>다른 필드</translation>
+    </message>
+    <message>
+      <source>wrapped original</source>
+      <translation>래퍼 안의 원본</translation>
+    </message>
+    <message>
       <source>dead letter</source>
       <translation>데드 레터</translation>
     </message>
@@ -748,6 +774,10 @@
       <translation>데드 레터의 내용을 보냅니다.</translation>
     </message>
     <message>
+      <source>The contents come from the dead letter's field {name}.</source>
+      <translation>데드 레터의 {name} 필드에서 가져온 내용입니다.</translation>
+    </message>
+    <message>
       <source>{position} is not its original.</source>
       <translation>{position}은(는) 원본이 아닙니다.</translation>
     </message>
@@ -758,10 +788,6 @@
     <message>
       <source>▲ Left out. {reason}</source>
       <translation>▲ 제외됨. {reason}</translation>
-    </message>
-    <message>
-      <source>different format</source>
-      <translation>형식이 다름</translation>
     </message>
     <message>
       <source>copy at offset {offset}</source>
@@ -782,6 +808,10 @@
       <translation>
         <numerusform>데드 레터 {n}개는 키 또는 값이 다른 원본을 대신 보냅니다.</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>The original topic {topic} is a guess from the source header.</source>
+      <translation>원본 토픽({topic})은 source 헤더에서 추정한 것입니다.</translation>
     </message>
     <message>
       <source>No header names the original topic, so {topic} is a guess from the name {name}.</source>
@@ -962,6 +992,10 @@
     <message>
       <source>The original could not be read: {reason}</source>
       <translation>원본을 읽을 수 없습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>This value is a wrapper. The record that failed is in its field {name}.</source>
+      <translation>이 값은 래퍼입니다. 실패한 레코드는 {name} 필드에 있습니다.</translation>
     </message>
     <message>
       <source>The dead letter differs from its original at {position}, so it may have lost data.</source>
