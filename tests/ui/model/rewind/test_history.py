@@ -14,7 +14,15 @@ from kafkalab.ui.features.recordings.differences import differences, value_words
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.states import NodeState
-from kafkalab.ui.model.rewind.history import BACKGROUND_FACTOR, BURST_S, CHECKPOINT_TIME_SHARE, DETAIL_AFTER_MS, ModelHistory, Replay
+from kafkalab.ui.model.rewind.history import (
+    BACKGROUND_FACTOR,
+    BURST_S,
+    CHECKPOINT_TIME_SHARE,
+    CHECKPOINTS_SHARE,
+    DETAIL_AFTER_MS,
+    ModelHistory,
+    Replay,
+)
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
 
@@ -128,13 +136,28 @@ def test_evicted_history_is_folded_into_the_oldest_remaining_state(story: Story)
 def test_checkpoints_keep_to_their_share_of_the_size(story: Story) -> None:
     history, start_ms = story.history, story.history.start_ms
     assert history.checkpoints[0].pack(math.inf)
-    history.set_bounds(30, 20 * history.checkpoints[0].size_bytes / 1e6)
+    history.set_bounds(30, 5 * history.checkpoints[0].size_bytes / 1e6 / CHECKPOINTS_SHARE)
     for _ in range(8):
         history.take_checkpoint()
         history.checkpoints[-1].pack(math.inf)
         story.run(250)
     assert 2 <= len(history.checkpoints) <= 5
     assert history.start_ms == start_ms and history.checkpoints[-1].at_ms == history.end_ms - 250
+
+
+def test_the_timeline_follows_the_history(story: Story, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.model.timeline.rows.ROWS_OF_ANY_AGE", 2)
+    history = story.history
+    history.set_bounds(2, 200)
+    for number in range(30):
+        story.run(20_000, ev.NodePaused(at_ms=history.end_ms, node_id=90 + number, cause=""), step_ms=20_000)
+    live = [(row.number, row.node_id) for row in history.live.timeline]
+    assert 6 <= len(live) <= 9
+    rewound = Replay(history, history.end_ms - 30_000).model
+    assert [(row.number, row.node_id) for row in rewound.timeline][-4:] == live[-5:-1]
+    assert rewound.timeline_removed == rewound.timeline[0].number
+    story.run(600_000, step_ms=60_000)
+    assert [(row.number, row.node_id) for row in history.live.timeline] == live[-2:]
 
 
 def test_two_moments_differ_in_leaders_assignments_settings_and_offsets(story: Story) -> None:
