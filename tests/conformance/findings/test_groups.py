@@ -390,6 +390,16 @@ def test_a_backward_commit_is_a_finding_for_members_but_not_for_tools(lab: Lab, 
     assert [row.api for row in lab.requests_of(finding)] == ["OffsetCommit", "OffsetCommit"]
 
 
+def test_a_commit_after_a_reset_is_not_compared_with_an_earlier_commit(lab: Lab, patients: Patients, topic: str) -> None:
+    patients.write(5)
+    with Consumer({"bootstrap.servers": lab.bootstrap_servers, "group.id": topic}) as outsider:
+        outsider.commit(offsets=[TopicPartition(topic, 0, 4)], asynchronous=False)
+    lab.set_offsets(topic, {f"{topic}-0": 0})
+    consumer = patients.consumer("reader", enable_auto_commit=False)
+    consumer.commit(take(consumer, 2)[1], asynchronous=False)
+    assert "commits-backwards" not in [finding.kind for finding in lab.findings()]
+
+
 def test_an_offset_that_was_deleted_is_out_of_range(lab: Lab, patients: Patients, topic: str) -> None:
     patients.write(5)
     lab.delete_records({f"{topic}-0": 3})

@@ -18,7 +18,7 @@ from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
-from kafkalab.engine.telemetry.events import Event, GroupStateChanged, TopicDeleted
+from kafkalab.engine.telemetry.events import Event, GroupStateChanged, OffsetsReset, TopicDeleted
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import connector_of
 
@@ -245,7 +245,7 @@ class CommitsBackwards(ClientDiagnosis):
     )
     setting = "enable.auto.commit"
     apis = (ApiKey.FETCH, ApiKey.OFFSET_COMMIT)
-    events = (GroupStateChanged, TopicDeleted)
+    events = (GroupStateChanged, OffsetsReset, TopicDeleted)
     CALM_MS_MIN: Final = 60_000
     """A commit that moves an offset backward triggers a warning only if the cluster has had no faults, and the group no failed commit,
     for this long.
@@ -320,10 +320,9 @@ class CommitsBackwards(ClientDiagnosis):
         )
 
     def on_event(self, event: Event) -> None:
-        # Once a group is empty, stop comparing new commits with its earlier commits. Its offsets can now be reset by a tool, or by KafkaLab
-        # itself, whose requests are not captured. Use the event's timestamp as the cutoff, because older requests may be processed after
-        # the event.
-        if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
+        # Once a group is empty or was reset, stop comparing new commits with its earlier commits. KafkaLab's own resets are not
+        # captured as requests. Use the event's timestamp as the cutoff, because older requests may be processed after the event.
+        if isinstance(event, OffsetsReset) or (isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead")):
             self._ignore_until_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
             self._ignore_until_ms["topic", event.topic] = event.at_ms + EVENT_EARLY_MS
