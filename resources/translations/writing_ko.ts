@@ -803,6 +803,10 @@
         <numerusform>데드 레터 {n}개는 원본을 찾지 못해 오류 헤더를 빼고 전송합니다.</numerusform>
       </translation>
     </message>
+    <message>
+      <source>A wrapper does not state its original's key, so check the Key column.</source>
+      <translation>래퍼에 원본의 키가 없으므로 키 열을 확인하세요.</translation>
+    </message>
     <message numerus="yes">
       <source>For {n} dead letters, the originals are sent, which have a different key or value.</source>
       <translation>

@@ -96,6 +96,11 @@ class Resend:
         return self.choice == "selected" and self.unwrapped is not None
 
     @property
+    def is_key_unknown(self) -> bool:
+        """Whether the record was taken from a wrapper that does not state its key."""
+        return self.wrapper is not None and self.unwrapped is not None and not self.wrapper.has_key
+
+    @property
     def is_different(self) -> bool:
         """Whether the key or value that is sent differs from the selected record's."""
         content = None if self.version is None else self.version.content
@@ -142,10 +147,12 @@ class Resending:
         self.resends = [_resend_of(record, decoder_of(record.topic), topics) for record in selected]
         self._may_overwrite = False
         self._queues: list[tuple[list[Resend], Sending]] | None = None
-        names = [topic or resend.original_topic for resend in self.resends]
-        for resend, name in zip(self.resends, names, strict=True):
+        for resend in self.resends:
+            name = topic or resend.original_topic
             if resend.wrapper is not None and name in topics:
                 _open_wrapper(resend, resend.wrapper, usual_of(name), unwrap=unwrap)
+                _guess_topic(resend, topics)
+        names = [topic or resend.original_topic for resend in self.resends]
         candidates = find_candidates(client, [_evidence(resend, unwrap=unwrap) for resend in self.resends], topics)
         for resend, candidate in zip(self.resends, candidates, strict=True):
             resend.candidate = candidate
@@ -276,9 +283,13 @@ def _bounded(records: Iterable[ListedRecord]) -> Iterator[ListedRecord]:
 def _resend_of(record: ListedRecord, decoder: Decoder, topics: Container[str]) -> Resend:
     wrapper = find_wrapper(record, decoder)
     resend = Resend(record, dead_letter_of(record.topic, record.headers) if wrapper is None else wrapper.letter, wrapper)
-    if resend.origin is None:
-        resend.guessed_topic = guessed_topic(record.topic, record.headers, topics)
+    _guess_topic(resend, topics)
     return resend
+
+
+def _guess_topic(resend: Resend, topics: Container[str]) -> None:
+    if resend.origin is None:
+        resend.guessed_topic = guessed_topic(resend.selected.topic, resend.selected.headers, topics)
 
 
 def _open_wrapper(resend: Resend, wrapper: Wrapper, usual: UsualValues, *, unwrap: bool) -> None:
@@ -293,7 +304,8 @@ def _open_wrapper(resend: Resend, wrapper: Wrapper, usual: UsualValues, *, unwra
 def _evidence(resend: Resend, *, unwrap: bool) -> Evidence:
     """Describe what failed. A wrapper that is to be sent as it is names no original."""
     letter = resend.letter if unwrap or resend.wrapper is None else None
-    return evidence_of(resend.unwrapped or resend.selected)._replace(letter=letter)
+    evidence = evidence_of(resend.unwrapped or resend.selected)._replace(letter=letter)
+    return evidence._replace(key=None) if resend.is_key_unknown else evidence
 
 
 def _refusal(selected: ListedRecord, name: str, topic: TopicMetadata | None) -> str:

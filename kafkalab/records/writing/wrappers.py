@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Final, NamedTuple
 
-from kafkalab.analysis.dead_letters import DeadLetter, Header, dead_letter_of, is_dead_letter_name, is_retry_name, kept_headers
+from kafkalab.analysis.dead_letters import DeadLetter, Header, Origin, dead_letter_of, is_dead_letter_name, is_retry_name, kept_headers
 from kafkalab.analysis.schema_ids import HEADER_NAMES
 from kafkalab.records.decoding import Decoder, compact_json
 from kafkalab.records.formats import FormatKind, guess
@@ -23,7 +23,7 @@ FIELDS_MAX: Final = 100
 """A value with more fields is not a wrapper."""
 _QUALIFIER: Final = "(?:original|orig|failed|raw|source)"
 _CONTENT: Final = "(?:payload|value|message|msg|event|record|body|data)"
-_ENCODING: Final = "(?:base64|b64|bytes|json)?"
+_ENCODING: Final = "(?:base64|b64|hex|bytes|json)?"
 _CERTAIN_VALUE: Final = re.compile(f"original|{_QUALIFIER}{_CONTENT}{_ENCODING}")
 _POSSIBLE_VALUE: Final = re.compile(_CONTENT + _ENCODING)
 _KEY: Final = re.compile(f"(?:{_QUALIFIER}|message|record)?key{_ENCODING}")
@@ -48,6 +48,11 @@ class Wrapper(NamedTuple):
     """What the record's headers say about the failure, or else what the wrapper says."""
     has_schema: bool
 
+    @property
+    def has_key(self) -> bool:
+        """Whether the wrapper states the original's key. The dead letter's own key may be that key, or one that was made up."""
+        return bool(_find(self.fields, _KEY))
+
     def original(self, selected: ListedRecord, usual: UsualValues) -> ListedRecord:
         """Return the wrapped record, in the place of the dead letter.
 
@@ -69,7 +74,7 @@ class Wrapper(NamedTuple):
 
     def _key(self, own_key: bytes | None) -> bytes | None:
         if not (name := _find(self.fields, _KEY)):
-            return own_key
+            return None if _names_origin(own_key, self.letter.origin) else own_key
         # The dead letter's own key has the exact bytes, such as those of an integer.
         if own_key is not None and str(self.fields[name]) in (guess(own_key).text, base64.b64encode(own_key).decode()):
             return own_key
@@ -85,6 +90,9 @@ class Wrapper(NamedTuple):
                 return bytes(content["data"])
         if not isinstance(content, str):
             return _utf8(compact_json(content))
+        # Hex digits are often valid Base64 too.
+        if (decoded := _from_hex(content)) is not None and (_plain(name).endswith("hex") or _is_json_object(decoded)):
+            return decoded
         if (decoded := _from_base64(content)) is not None:
             is_declared = _plain(name).endswith(("base64", "b64"))
             if is_declared or _is_plausible(decoded, content, usual_kind):
@@ -165,6 +173,8 @@ def _fact_name(name: str, member: str) -> str:
         return f"failed-{last}"
     if last in ("cause", "stacktrace"):
         return "error-cause" if last == "cause" else "error-detail"
+    if member and _plain(name) in ("metadata", "meta"):
+        return member
     return f"{name}-{member}" if member else name
 
 
@@ -177,6 +187,25 @@ def _from_base64(text: str) -> bytes | None:
         return base64.b64decode(text, validate=True)
     except ValueError:
         return None
+
+
+def _from_hex(text: str) -> bytes | None:
+    try:
+        return bytes.fromhex(text)
+    except ValueError:
+        return None
+
+
+def _is_json_object(content: bytes) -> bool:
+    return content.startswith(b"{") and kind_of(content, ()) is ValueKind.JSON
+
+
+def _names_origin(key: bytes | None, origin: Origin | None) -> bool:
+    """Whether a key is the original's topic, alone or followed by its partition and offset."""
+    if key is None or origin is None:
+        return False
+    position = rf"{re.escape(origin.topic)}(\W{origin.partition}\W{origin.offset})?"
+    return re.fullmatch(position, key.decode(errors="replace")) is not None
 
 
 def _is_plausible(decoded: bytes, text: str, usual_kind: ValueKind | None) -> bool:

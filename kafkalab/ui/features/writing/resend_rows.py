@@ -139,6 +139,8 @@ def explanation(resending: Resending) -> str:
                 copies,
             )
         )
+    if any(resend.is_unwrapped and resend.is_key_unknown for resend in sent):
+        sentences.append(tr("A wrapper does not state its original's key, so check the Key column."))
     if removed := {name for resend in sent for name in resend.removed_headers}:
         sentences.append(removal_text(removed))
     if different := sum(resend.is_different for resend in plain):

@@ -312,6 +312,19 @@ def test_a_wrapper_leads_to_its_original_in_the_log(lab, client):
     assert [(record.key, record.value) for record in records_in(lab, "wrapped")[3:]] == [(b"k", b'{"id": 1, "total": 1.50}')]
 
 
+def test_the_key_of_a_wrapper_does_not_hide_its_original(lab, client):
+    with_orders(lab, "rekeyed")
+    selected = wrapped({"id": 1, "total": 1.5}, originalTopic="rekeyed", originalPartition=0, originalOffset=1)._replace(key=b"failure-1")
+    assert Resending(client, [selected]).resends[0].version.content.key == b"k"
+
+
+def test_an_event_that_only_looks_like_a_wrapper_does_not_name_its_topic(lab, client):
+    selected = wrapped("text", originalTopic="alike")
+    lab.create_topic("alike", 1)
+    produce(lab, "alike", [{"value": selected.value}])
+    assert outcomes(Resending(client, [selected])) == ["refused"]
+
+
 def test_a_wrapper_without_a_position_gives_its_contents(lab, client):
     with_orders(lab, "unwrapped")
     resending = Resending(client, [wrapped('{"id": 9, "total": 2.10}', originalTopic="unwrapped")])

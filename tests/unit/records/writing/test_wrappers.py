@@ -158,3 +158,19 @@ def test_a_schema_that_no_recent_value_has_is_a_mismatch(schema_id, mismatch):
 )
 def test_a_source_header_counts_if_it_names_a_topic(topic, headers, guess):
     assert guessed_topic(topic, headers, {"orders", "payments"}) == guess
+
+
+@pytest.mark.parametrize("name", ["original_value_hex", "original_value_b64", "payload"])
+def test_hex_digits_are_not_taken_for_base64(name):
+    assert unwrapped(record({name: b'{"id":1}'.hex(), "error": "timeout"})).value == b'{"id":1}'
+
+
+@pytest.mark.parametrize(("own_key", "sent_key"), [(b"orders", None), (b"orders-2-7", None), (b"orders-7", b"orders-7"), (b"o-7", b"o-7")])
+def test_a_key_that_only_names_the_origin_is_left_out(own_key, sent_key):
+    value = {"payload": ORDER, "error": "timeout", "topic": "orders", "partition": 2, "offset": 7}
+    assert unwrapped(record(value, key=own_key)).key == sent_key
+
+
+def test_the_error_can_be_in_the_metadata():
+    value = {"originalMessage": ORDER, "metadata": {"originalTopic": "orders", "reason": "timeout"}}
+    assert find_wrapper(record(value), PLAIN).letter.error == "timeout"
