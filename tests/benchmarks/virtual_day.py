@@ -2,8 +2,9 @@
 
 python -m tests.benchmarks.virtual_day [HOURS]
 
-Every two seconds, a test creates and deletes a topic, a group and a client. As in the app, the cluster and the window's model run in
-separate processes. The total is the resident memory of the real app after its start, plus what these two processes have gained.
+There is one test for every two seconds, and each creates and deletes a topic, a group and a client. As in the app, the cluster and the
+window's model run in separate processes. The total is the resident memory of the real app after its start, plus what these two processes
+have gained.
 
 The exit status is 1 if the total exceeds 500 MB after 24 hours, or grows by more than 1 MB an hour after that.
 """
@@ -29,6 +30,8 @@ if TYPE_CHECKING:
 DAY_HOURS = 24
 TOTAL_MB_MAX = 500
 GROWTH_MB_PER_HOUR_MAX = 1
+TESTS_AT_ONCE = 15
+"""Tests that run side by side share the requests between the nodes, which take most of the time."""
 SETTLE_S = 10.0
 IN_MEMORY = Path("/dev/shm")
 
@@ -87,14 +90,14 @@ def measure(hours: int, app_mb: float, model: psutil.Process, pipe: Connection) 
     with tempfile.TemporaryDirectory(prefix="kafkalab-day-", dir=parent) as directory, virtual_suite(Path(directory)) as suite:
         reader = suite.hub.open_reader()
         suite.on_round = lambda wall_ms: pipe.send((*reader.drain(), wall_ms))
-        suite.run(SETTLE_S * 1000)
+        suite.idle(SETTLE_S * 1000)
         collect_rarely()
         first_cluster_mb, first_model_mb = sample()
         began_s = time.perf_counter()
         totals = [app_mb]
         for hour in range(1, hours + 1):
-            for _ in range(TESTS_PER_HOUR):
-                suite.run_test()
+            for _ in range(TESTS_PER_HOUR // TESTS_AT_ONCE):
+                suite.run_tests(TESTS_AT_ONCE)
             cluster_mb, model_mb = sample()
             cluster_mb -= first_cluster_mb
             model_mb -= first_model_mb

@@ -1,4 +1,4 @@
-"""Runs a test suite against the app's default cluster on a virtual clock: a new topic, group and client every two seconds.
+"""Runs a test suite against three brokers and a controller on a virtual clock: a new topic, group and client every two seconds.
 
 The nodes are the simulator's, with real files. Request capture, the ledger and the findings are those of a real cluster.
 """
@@ -11,6 +11,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 from unittest.mock import patch
 
 from kafkalab.analysis.why.history import EventHistory
@@ -36,9 +37,11 @@ TEST_INTERVAL_MS = 2_000
 TESTS_PER_HOUR = 3_600_000 // TEST_INTERVAL_MS
 SHARED_TOPIC = "audit-log"
 PARTITIONS = 2
-ROUND_MS = TEST_INTERVAL_MS
-"""The analysis runs a quarter as often as in the app, which saves time and keeps the same data."""
-IDLE_ROUND_MS = 20_000
+SHARED_PARTITIONS = 3
+SETTLE_MS = 20
+BUSY_ROUND_MS = 2_000
+IDLE_ROUND_MS = 15_000
+"""The analysis runs less often than in the app, to save time. It runs at least once while a test's group has its member."""
 QUIET_CONFIG = {
     "broker.heartbeat.interval.ms": 20_000,
     "broker.session.timeout.ms": 90_000,
@@ -79,6 +82,27 @@ class LeavingMember(SimMember):
         self._ask(ApiKey.LEAVE_GROUP, body, lambda response: None)
 
 
+class _Test(NamedTuple):
+    number: int
+    history: History
+
+    @property
+    def topic(self) -> str:
+        return f"test-{self.number:08}"
+
+    @property
+    def group(self) -> str:
+        return f"group-{self.number:08}"
+
+    @property
+    def client_id(self) -> str:
+        return f"client-{self.number:08}"
+
+    @property
+    def partitions(self) -> list[TopicPartition]:
+        return [TopicPartition(self.topic, index) for index in range(PARTITIONS)]
+
+
 class VirtualSuite:
     """A cluster with its analysis, and the tests that run against it. Create one with :func:`virtual_suite`."""
 
@@ -105,7 +129,7 @@ class VirtualSuite:
             node.storage = _UnsyncedStorage()
             node._sink = _NodeSink(self.hub, node_id, lambda event: event)
             node.on_step = None
-        self._next_round_ms = 0.0
+        self._analyzed_ms = 0.0
 
     def wall_ms(self) -> float:
         return WALL_START_MS + self.cluster.now_ms
@@ -113,72 +137,91 @@ class VirtualSuite:
     def start(self) -> None:
         self.cluster.start()
         self._admin = SimAdmin(self.cluster)
-        self._create_topic(SHARED_TOPIC, 3, {})
-
-    def run(self, for_ms: float, round_ms: float = ROUND_MS) -> None:
-        """Let time pass."""
-        until_ms = self.cluster.now_ms + for_ms
-        while self._next_round_ms <= until_ms:
-            self.cluster.run(max(0.0, self._next_round_ms - self.cluster.now_ms))
-            self._next_round_ms = self.cluster.now_ms + round_ms
-            self.ledger.settle()
-            self.findings.examine()
-            self.on_round(self.wall_ms())
-        self.cluster.run(until_ms - self.cluster.now_ms)
+        self._create_topics([SHARED_TOPIC], SHARED_PARTITIONS, {})
 
     def idle(self, for_ms: float) -> None:
-        """Let a long time pass without a test."""
-        self.run(for_ms, IDLE_ROUND_MS)
+        """Let time pass without a test."""
+        until_ms = self.cluster.now_ms + for_ms
+        while self.cluster.now_ms < until_ms:
+            self.cluster.run(min(IDLE_ROUND_MS, until_ms - self.cluster.now_ms))
+            self._analyze()
 
-    def run_test(self, consumer_class=LeavingMember, producer_class=IDEMPOTENT_PRODUCER, group_config=None, topic_config=None) -> None:
-        """Run one test, which deletes its topic and its group. A consumer that cannot leave its group is killed."""
-        began_ms = self.cluster.now_ms
-        number = self.finished_tests
-        topic = f"test-{number:08}"
-        group = f"group-{number:08}"
-        self._create_topic(topic, PARTITIONS, {"retention.ms": 600_000})
-        partitions = [TopicPartition(topic, index) for index in range(PARTITIONS)]
-        history = History()
-        self._alter_config(CONFIG_GROUP, group, group_config)
-        self._alter_config(CONFIG_TOPIC, topic, topic_config)
+    def run_tests(
+        self, count=1, *, consumer_class=LeavingMember, producer_class=IDEMPOTENT_PRODUCER, group_config=None, topic_config=None
+    ) -> None:
+        """Run tests side by side, and wait until the next are due. A consumer that cannot leave its group is killed."""
+        due_ms = self.cluster.now_ms + count * TEST_INTERVAL_MS
+        tests = [_Test(number, History()) for number in range(self.finished_tests, self.finished_tests + count)]
+        self._create_topics([test.topic for test in tests], PARTITIONS, {"retention.ms": 600_000})
+        for test in tests:
+            self._alter_config(CONFIG_GROUP, test.group, group_config)
+            self._alter_config(CONFIG_TOPIC, test.topic, topic_config)
+        self._produce(tests, producer_class)
+        self._consume(tests, consumer_class)
+        for test in tests:
+            # Kafka keeps the configs of a deleted group.
+            self._alter_config(CONFIG_GROUP, test.group, dict.fromkeys(group_config or ()))
+        self._delete_groups({test.group for test in tests})
+        topics = [{"name": test.topic, "topic_id": None} for test in tests]
+        self._admin.request(ApiKey.DELETE_TOPICS, {"topics": topics, "timeout": 30_000}, lambda response: True)
+        self.finished_tests += count
+        self.idle(max(TEST_INTERVAL_MS / 2, due_ms - self.cluster.now_ms))
 
-        producer = producer_class(self.cluster, f"client-{number:08}", history, [*partitions, TopicPartition(SHARED_TOPIC, number % 3)])
-        producer.start()
-        self._run_until(lambda: len({send.tp for send in history.sends}) > PARTITIONS)
-        producer.stop()
-        self._run_until(lambda: producer.is_done)
-        self._close(producer)
+    def _produce(self, tests: list[_Test], producer_class) -> None:
+        producers = []
+        for test in tests:
+            shared = TopicPartition(SHARED_TOPIC, test.number % SHARED_PARTITIONS)
+            producer = producer_class(self.cluster, test.client_id, test.history, [*test.partitions, shared])
+            producer.start()
+            producers.append(producer)
 
-        consumer = consumer_class(self.cluster, f"client-{number:08}", group, history, partitions)
-        consumer.start()
-        self._run_until(lambda: history.commits or history.deliveries)
-        self.run(20)
-        if isinstance(consumer, LeavingMember):
-            consumer.loop.run(consumer.leave)
-            self.run(20)
-        self._close(consumer)
+        def are_done() -> bool:
+            for test, producer in zip(tests, producers, strict=True):
+                if len({send.tp for send in test.history.sends}) > PARTITIONS:
+                    producer.stop()
+            return all(producer.is_done for producer in producers)
 
-        # Kafka keeps the configs of a deleted group.
-        self._alter_config(CONFIG_GROUP, group, dict.fromkeys(group_config or ()))
-        self._delete_group(group)
-        self._admin.delete_topic(topic)
-        self.finished_tests += 1
-        self.run(max(0.0, began_ms + TEST_INTERVAL_MS - self.cluster.now_ms))
+        self._run_until(are_done)
+        for producer in producers:
+            self._close(producer)
+
+    def _consume(self, tests: list[_Test], consumer_class) -> None:
+        consumers = [consumer_class(self.cluster, test.client_id, test.group, test.history, test.partitions) for test in tests]
+        for consumer in consumers:
+            consumer.start()
+        self._run_until(lambda: all(test.history.commits or test.history.deliveries for test in tests))
+        self.idle(SETTLE_MS)
+        for consumer in consumers:
+            if isinstance(consumer, LeavingMember):
+                consumer.loop.run(consumer.leave)
+        self.cluster.run(SETTLE_MS)
+        for consumer in consumers:
+            self._close(consumer)
+
+    def _analyze(self) -> None:
+        self.ledger.settle()
+        self.findings.examine()
+        self.on_round(self.wall_ms())
+        self._analyzed_ms = self.cluster.now_ms
 
     def _run_until(self, condition: Callable[[], object]) -> None:
         deadline_ms = self.cluster.now_ms + 120_000
         while not condition():
             assert self.cluster.now_ms < deadline_ms, "timed out"
-            self.run(10)
+            self.cluster.run(10)
+            if self.cluster.now_ms - self._analyzed_ms >= BUSY_ROUND_MS:
+                self._analyze()
 
     def _close(self, client) -> None:
         client.loop.run(self.cluster.network.hang_up, (client.loop,))
         client.close()
         self.cluster.closers.remove(client.close)
 
-    def _create_topic(self, name: str, partitions: int, config: dict[str, object]) -> None:
-        self._admin.create_topic(name, partitions, 3, config, {})
-        self._run_until(lambda: all(self.cluster.is_led(name, index) for index in range(partitions)))
+    def _create_topics(self, names: list[str], partitions: int, config: dict[str, object]) -> None:
+        configs = [{"name": name, "value": str(value)} for name, value in config.items()]
+        topics = [{"name": name, "num_partitions": partitions, "replication_factor": 3, "configs": configs} for name in names]
+        self._admin.request(ApiKey.CREATE_TOPICS, {"topics": topics, "timeout": 30_000}, lambda response: True)
+        self._run_until(lambda: all(self.cluster.is_led(name, index) for name in names for index in range(partitions)))
 
     def _alter_config(self, resource_type: int, name: str, config: dict[str, object] | None) -> None:
         if config:
@@ -186,16 +229,14 @@ class VirtualSuite:
             self._admin.alter_config(resource_type, name, config, lambda: done.append(name))
             self._run_until(lambda: done)
 
-    def _delete_group(self, group: str) -> None:
-        deleted = []
-
+    def _delete_groups(self, groups: set[str]) -> None:
         def answered(response):
-            if response.results[0].error_code == Errors.NONE:
-                deleted.append(group)
-            return bool(deleted)
+            groups.difference_update(result.group_id for result in response.results if result.error_code == Errors.NONE)
+            return not groups
 
-        self._admin.request(ApiKey.DELETE_GROUPS, {"groups_names": [group]}, answered, within_ms=120_000)
-        self._run_until(lambda: deleted)
+        # Each attempt goes to a random broker, which deletes the groups that it coordinates.
+        self._admin.request(ApiKey.DELETE_GROUPS, {"groups_names": sorted(groups)}, answered, within_ms=120_000)
+        self._run_until(lambda: not groups)
 
 
 @contextmanager

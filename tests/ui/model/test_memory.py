@@ -12,6 +12,7 @@ from pprint import pformat
 import pytest
 
 from kafkalab.analysis.applications import lifecycle
+from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.why.history import EXPIRY_INTERVAL_MS
 from kafkalab.engine.server import connection_levels
 from kafkalab.simulator.clients.epoch_member import SimEpochMember
@@ -74,7 +75,7 @@ KEPT_UP_TO_A_LIMIT = {
     "LedgerLevel",
     # The latest findings and incidents, which the user can still read.
     "Finding",
-    "MissedHeartbeats.findings",
+    *(f"{kind.__name__}.findings" for kind in DIAGNOSES),
     "Episodes.past_states",
     # The latest errors on a connection that is still open, and the first writer of a topic that nobody has read.
     "ErrorTrail._errors",
@@ -109,10 +110,10 @@ def leftovers(tmp_path_factory):
 
         def run_batch():
             for number in range(TESTS_PER_BATCH):
-                suite.run_test(**KINDS_OF_TEST[number % len(KINDS_OF_TEST)])
+                suite.run_tests(**KINDS_OF_TEST[number % len(KINDS_OF_TEST)])
             suite.idle(HISTORY_MINUTES * 60_000 + EXPIRY_INTERVAL_MS)
             # Old events are dropped when new ones arrive.
-            suite.run_test()
+            suite.run_tests()
             suite.idle(IDLE_MS)
             suite.cluster.scheduler._purge_cancelled()
             return count_objects([suite, history], KEPT_UP_TO_A_LIMIT)

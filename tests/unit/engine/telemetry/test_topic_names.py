@@ -14,7 +14,7 @@ def test_short_lived_topics_do_not_push_out_the_name_of_an_existing_topic(tmp_pa
     history = RequestHistory()
     with virtual_suite(tmp_path, {"offsets.topic.num.partitions": 1}) as suite:
         for _ in range(8):
-            suite.run_test()
+            suite.run_tests()
             history.update(suite.hub.requests.read(history.cursor))
     names = history.rows[0].origin.topic_names
     assert len(names) == 5
