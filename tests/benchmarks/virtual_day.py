@@ -12,6 +12,7 @@ The exit status is 1 if the total exceeds 500 MB after 24 hours, or grows by mor
 from __future__ import annotations
 
 import argparse
+import math
 import multiprocessing
 import sys
 import tempfile
@@ -67,6 +68,8 @@ def run_model(pipe: Connection) -> None:
             pipe.send(None)
         else:
             history.apply(*batch)
+            # A window packs its checkpoints in the many frames that it has between two of these batches.
+            history.checkpoints[-1].pack(math.inf)
 
 
 def start(target) -> tuple[multiprocessing.Process, Connection]:
