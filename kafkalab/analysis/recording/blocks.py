@@ -12,7 +12,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.compression import Codec, compress, decompress
 
 BLOCK_BYTES_MAX: Final = 64_000_000
-"""The size limit for a recording block. It applies to both the compressed and the uncompressed size. A block is normally about 256 kB, but
+"""The size limit for a recording block. It applies to both the compressed and the uncompressed size. A block is normally about 1 MB, but
 a single large telemetry frame can make it larger.
 """
 OVERHEAD_BYTES: Final = 250
@@ -66,7 +66,7 @@ class OversizedBlock(Exception):
 
 def make_block(kind: bytes, data: bytes, first_ms: float = 0.0, last_ms: float = 0.0) -> Block:
     """Compress data into a block."""
-    return Block(kind, first_ms, last_ms, len(data), compress(Codec.ZSTD, data, level=1))
+    return Block(kind, first_ms, last_ms, len(data), compress(Codec.ZSTD, data, level=3))
 
 
 def write_block(file: IO[bytes], block: Block) -> None:

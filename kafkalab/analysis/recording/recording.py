@@ -29,7 +29,8 @@ UNPACKED_BYTES_KEPT_MAX: Final = 1_000_000_000
 """A hard cap on the uncompressed size of a recording. It overrides the configured limits, so that a saved recording is never too large to
 open.
 """
-BLOCK_BYTES: Final = 256_000
+BLOCK_BYTES: Final = 1_000_000
+"""A large gauge, such as the summary of a test suite, changes little between frames. It compresses well only if a block holds several."""
 STATES_PER_TIME: Final = 30
 STATES_PER_SIZE: Final = 16
 """The minimum number of state snapshots in a recording that has reached its size limit. To free space, the data between the two oldest
@@ -101,7 +102,7 @@ class Recording:
         self._open.append(encode_frame(frame))
         self._open_bytes += len(self._open[-1])
         self._state.fold(frame)
-        if self._open_bytes >= BLOCK_BYTES:
+        if self._open_bytes >= min(BLOCK_BYTES, self._bound_bytes / STATES_PER_SIZE):
             self._close_block()
         if at_ms - self._state_ms >= self._span_ms / STATES_PER_TIME or self._since_state >= 1 / STATES_PER_SIZE:
             self._store_state()
