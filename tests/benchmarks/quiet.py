@@ -75,6 +75,7 @@ def traffic(program: DesktopApp, kind: str) -> Iterator[None]:
     with subprocess.Popen([sys.executable, script, program.gateway.bootstrap_servers()]) as clients:
         try:
             yield
+            assert clients.poll() is None, "the clients ran until the end"
         finally:
             clients.terminate()
 

@@ -13,7 +13,7 @@ import sys
 import time
 from itertools import count
 
-from confluent_kafka import Consumer, Producer
+from confluent_kafka import Consumer, KafkaError, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 
 TEST_INTERVAL_S = 2.0
@@ -27,7 +27,10 @@ def run_test(admin: AdminClient, config: dict[str, object], number: int) -> None
     topic = f"test-{number:08}"
     group = f"group-{number:08}"
     config = {**config, "client.id": f"client-{number:08}"}
-    admin.create_topics([NewTopic(topic, PARTITIONS, config={"retention.ms": "600000"})])[topic].result()
+    error = admin.create_topics([NewTopic(topic, PARTITIONS, config={"retention.ms": "600000"})])[topic].exception()
+    # On an overloaded machine, the request can be retried after it has taken effect.
+    if error is not None and error.args[0].code() != KafkaError.TOPIC_ALREADY_EXISTS:
+        raise error
     with Producer({**config, "enable.idempotence": True, "retry.backoff.ms": 20}) as producer:
         # Without metadata, an idempotent producer waits for half a second before it asks for its id again.
         producer.list_topics(topic, TIMEOUT_S)
