@@ -8,6 +8,7 @@ from random import Random
 
 import pytest
 from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.telemetry.migration import (
@@ -23,7 +24,7 @@ from kafkalab.ui.features.migration.panel import MigrationPanel
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.parts.stage import CLUSTER
-from tests.support.waiting import wait_for
+from tests.support.waiting import WAIT_S, wait_for
 from tests.support.window.accessibility import obstacles
 from tests.support.window.rewinding import RewindJudge, feed, hand_fed_window
 from tests.support.window.telemetry_samples import LOOK_TOPICS, SampleCluster
@@ -103,9 +104,10 @@ def test_a_rollback_marks_the_stage_that_it_undoes(staged: Staged) -> None:
     assert staged.glyphs == "✓◀○○○○"
 
 
-def test_only_the_irreversible_step_asks_for_confirmation(staged: Staged) -> None:
-    staged.panel.next.click()
-    wait_for(lambda: staged.host.asked == [("migrate_to_kraft", "end", True)], "the command")
+def test_only_the_irreversible_step_asks_for_confirmation(staged: Staged, qtbot: QtBot) -> None:
+    with qtbot.waitSignal(staged.window.context.gateway.finished, timeout=round(WAIT_S * 1000)):
+        staged.panel.next.click()
+    assert staged.host.asked == [("migrate_to_kraft", "end", True)]
     staged.report("kkk", "m", DriverState.DUAL_WRITE)
     staged.panel.next.click()
     (dialog,) = staged.window.findChildren(ConfirmDialog)
