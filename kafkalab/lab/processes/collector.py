@@ -8,11 +8,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Final
 
-THRESHOLDS: Final = (20_000, 5, 5)
+THRESHOLDS: Final = (10_000, 5, 5)
 """The garbage collection thresholds to pass to :func:`gc.set_threshold`, one per generation.
 
 Deleted logs and closed connections are cyclic garbage that has often reached the oldest generation. With these thresholds, a full
-collection is considered after about 700,000 new objects.
+collection is considered after about 360,000 new objects.
 """
 
 
