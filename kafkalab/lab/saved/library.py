@@ -43,6 +43,8 @@ SLUG_LENGTH_MAX: Final = 20
 _CLUSTERS: Final = "clusters"
 _COPYING: Final = ".kafkalab-copying"
 """The suffix of the lock file beside a directory that is being filled with a copy."""
+_NEW_KEY: Final = re.compile(r"[a-z0-9-]+-[0-9a-f]{8}")
+"""The form of the key that a copy gets."""
 _NOT_AN_ENTRY: Final = translatable("{path} is not a valid saved cluster: {reason}. Fix or delete the file.")
 
 
@@ -222,6 +224,8 @@ class Library:
         """Delete the directories of copies that were interrupted before they got an entry."""
         for path in list(self._folders.glob(f"?*{_COPYING}")):
             key = path.name.removesuffix(_COPYING)
+            if not _NEW_KEY.fullmatch(key):
+                continue
             folder = self._folder_for(key)
             # A copy that is still running holds the lock. After an error, the lock file stays for another attempt.
             with suppress(DirLocked, OSError):
