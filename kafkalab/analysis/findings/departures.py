@@ -34,7 +34,7 @@ class Departures:
         """Remove each entry whose key contains a name that has been gone for a whole interval.
 
         :param owners: the objects whose :class:`Recent` tables are swept, including the tables of their helpers in this package.
-        :param in_use: the names that must stay for now. They are checked again in the next sweep.
+        :param in_use: the names whose entries this sweep keeps. They are checked again in the next sweep.
         """
         postponed = self._older.intersection(in_use)
         gone = self._older - self._newer - postponed

@@ -77,7 +77,7 @@ KEPT_UP_TO_A_LIMIT = {
     "Finding",
     *(f"{kind.__name__}.findings" for kind in DIAGNOSES),
     "Episodes.past_states",
-    # The latest errors on a connection that is still open, and the first writer of a topic that nobody has read.
+    # The latest errors on a connection that is still open, and the first writer of a topic that no consumer has read.
     "ErrorTrail._errors",
     "GivenError",
     "TopicByTypo._new",
