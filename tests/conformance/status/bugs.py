@@ -20,6 +20,8 @@ STATUSES: Final = {
     "rejected": "failing",
     "never-commits": "ok",
 }
+OTHER_STATUSES: Final = dict.fromkeys(("first-hang", "slow-then-hang", "malformed", "assignment-hangs"), "stuck")
+"""The bugs that only the recorded runs in ``tests/replays`` have."""
 COMMON_MODES: Final = tuple(mode for mode in STATUSES if mode != "partition-hangs")
 MODES: Final = {
     **dict.fromkeys(("confluent-kafka", "kafka-python"), tuple(STATUSES)),
@@ -50,7 +52,7 @@ def cells(libraries: Sequence[str]) -> list[tuple[str, str]]:
 
 
 def expected_status(service: Service) -> str:
-    usual = STATUSES[service.mode]
+    usual = (STATUSES | OTHER_STATUSES).get(service.mode, "ok")
     return SURVIVES_CRASH.get(service.library, usual) if service.mode == "crash" else usual
 
 
@@ -85,6 +87,8 @@ def _is_due(run: Run, track: Track) -> bool:
 
 
 def _has_begun(track: Track) -> bool:
+    if track.service.mode == "first-hang":
+        return "hanging" in track.service.output
     return track.unusual_id is not None if track.service.mode in UNUSUAL_MODES else bool(track.service.processed)
 
 

@@ -62,6 +62,7 @@ MAVEN: Final = Toolchain(
 TOOLCHAINS: Final[Mapping[str, Toolchain]] = {
     "confluent-kafka": PYTHON,
     "kafka-python": PYTHON,
+    "manual-commits": PYTHON,
     "share-consumer": PYTHON,
     "faststream": PIP,
     "kafkajs": NODE,

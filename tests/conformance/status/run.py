@@ -146,7 +146,7 @@ class Run:
     def feed_unusual_order(self, track: Track) -> None:
         self.on_step(f"{track.service.name} gets the unusual order {track.fed}")
         track.unusual_id, track.unusual_s = track.fed, self.now_s
-        self._feed(track, "<order/>" if track.service.mode == "crash" else _order(track.fed, unusual=True))
+        self._feed(track, "<order/>" if track.service.mode in ("crash", "malformed") else _order(track.fed, unusual=True))
 
     def _feed(self, track: Track, value: str) -> None:
         number = track.fed
@@ -172,13 +172,13 @@ class Run:
             assert len(own) <= 1, f"{track.service.name} is shown as several applications: {[(each.name, each.instances) for each in own]}"
             for summary in own:
                 track.summary = summary
-                track.samples.append(_sample_of(summary, now_s, _truth(track, now_s)))
+                track.samples.append(sample_of(summary, now_s, _truth(track, now_s)))
                 self.on_sample(track)
         for summary in summaries:
             is_feeder = not summary.reads and any(FEEDER in instance.client_ids for instance in summary.instances)
             if not is_feeder and not any(track.service.is_described_by(summary) for track in self.tracks):
                 truth = Truth(has_exited_instance=any(track.service.has_exited_instance for track in self.tracks))
-                self.others.setdefault(summary.name, []).append(_sample_of(summary, now_s, truth))
+                self.others.setdefault(summary.name, []).append(sample_of(summary, now_s, truth))
 
 
 def _has_started(service: Service, cluster: ClusterSnapshot) -> bool:
@@ -197,7 +197,7 @@ def _note_commits(track: Track, cluster: ClusterSnapshot) -> None:
         track.commits += 1
 
 
-def _sample_of(summary: ApplicationSummary, now_s: float, truth: Truth) -> Sample:
+def sample_of(summary: ApplicationSummary, now_s: float, truth: Truth) -> Sample:
     lag = summary.lag if summary.lag or summary.is_lag_known else None
     return Sample(now_s, summary.status, summary.status_reason, lag, summary.findings, summary.lines, summary.is_certain, truth)
 

@@ -17,7 +17,7 @@ STALE_S: Final = 4.0
 """How old the facts in a summary may be."""
 LAG_MARGIN: Final = 3 * ORDERS_PER_S
 
-KEEPS_UP: Final = re.compile(r"\bkeeps up\b")
+KEEPS_UP: Final = re.compile(r"\bkeeps? up with\b")
 NOTHING_WAITS: Final = re.compile(r"\bNo records are waiting\b")
 RUNS: Final = re.compile(r"\b(is still running|process is (running|alive))\b")
 EXITED: Final = re.compile(r"(?<!may have )(?<!whether it )\b[Ee]xited\b")

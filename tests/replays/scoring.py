@@ -1,0 +1,161 @@
+"""Compares what a judge said about a service with the truth."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from tests.conformance.status import statements
+from tests.conformance.status.habits import habits_of
+from tests.conformance.status.run import Sample
+from tests.replays.replay import PolledSample, replay_local, replay_polled
+from tests.replays.run_file import Fault, RecordedRun, Subject
+
+UNNOTICED_S: Final = 15.0
+"""How long after work has stopped a certain ``ok`` is still not false. The brokers see nothing until a few commits have been missed."""
+HALTS: Final = ("stuck", "stopped", "exited", "waiting")
+_NAMED_OFFSET: Final = re.compile(r"\b[Tt]he record at offset (\d+)")
+
+
+class Statement(NamedTuple):
+    """The judgment of one round."""
+
+    at_s: float
+    is_certain: bool
+    is_found: bool
+    """Whether it names the service's fault."""
+    is_alarm: bool
+    """Whether it suggests a fault that the service does not have, without claiming it."""
+    falsehood: str
+    """What it claims that is false."""
+
+
+class Score(NamedTuple):
+    """One row of the scoreboard. Times are in seconds."""
+
+    service: str
+    judge: str
+    truth: str
+    false_s: float
+    alarm_s: float
+    found_s: float | None
+    certain_s: float | None
+    """The times from the fault until it was named, and until that was certain. None if that never happened."""
+    uncertain_share: float
+    falsehoods: tuple[str, ...]
+
+
+def local_scores(run: RecordedRun, delayed: str = "") -> list[Score]:
+    samples = replay_local(run, delayed)
+    return [_score(subject, "local", subject.fault, list(local_statements(subject, samples[subject.name]))) for subject in run.subjects]
+
+
+def polled_scores(run: RecordedRun) -> list[Score]:
+    """Score the services whose groups an attached cluster can judge."""
+    samples = replay_polled(run)
+    scores = []
+    for subject in run.subjects:
+        if habits_of(subject.library).commit_s and subject.library != "share-consumer":
+            fault = _as_polled(subject)
+            scores.append(_score(subject, "attached", fault, [polled_statement(fault, sample) for sample in samples[subject.name]]))
+    return scores
+
+
+def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[Statement]:
+    general: dict[float, list[str]] = {}
+    for falsehood in statements.falsehoods(samples, habits_of(subject.library)):
+        general.setdefault(falsehood.sample.at_s, []).append(falsehood.code)
+    for sample in samples:
+        codes = general.get(sample.at_s, [])
+        if subject.mode == "never-commits":
+            codes = [code for code in codes if code != "hint never-commits"]
+        fault = _active(subject.fault, sample.at_s)
+        is_doubted_problem = not sample.is_certain and sample.status not in ("ok", "waiting", "exited")
+        if fault is None:
+            is_alarm = is_doubted_problem or any(code.startswith("hint") for code in codes)
+            false = [code for code in codes if not code.startswith("hint")]
+        else:
+            is_alarm = is_doubted_problem and sample.status != fault.status
+            false = [*_about_fault(subject, fault, sample), *(code for code in codes if not code.startswith(("hint", "warning", "status")))]
+        is_found = fault is not None and sample.status == fault.status
+        yield Statement(sample.at_s, sample.is_certain, is_found, is_alarm, next(iter(false), ""))
+
+
+def _about_fault(subject: Subject, fault: Fault, sample: Sample) -> Iterator[str]:
+    is_unnoticed = fault.status not in HALTS or sample.at_s - fault.since_ms / 1000 <= UNNOTICED_S
+    allowed = (fault.status, "ok", "waiting") if is_unnoticed else (fault.status,)
+    if sample.is_certain and sample.status not in allowed:
+        yield f"status {sample.status}"
+    for finding in sample.findings:
+        if not finding.is_warning or finding.is_over or finding.offset < 0:
+            continue
+        named = _NAMED_OFFSET.search(finding.text)
+        if fault.status == "waiting" or (named and (finding.partition, int(named[1])) != (fault.partition, fault.offset)):
+            yield "innocent record"
+        elif subject.mode == "partition-hangs" and finding.partition != fault.partition:
+            yield "innocent partition"
+
+
+def _as_polled(subject: Subject) -> Fault | None:
+    """Return the fault as far as a group's offsets and members can show it."""
+    fault = subject.fault
+    if fault is None or fault.status == "failing":
+        return None
+    if subject.mode == "lost-response":
+        return fault._replace(status="stuck")
+    return fault._replace(status="stopped") if fault.status == "exited" else fault
+
+
+def polled_statement(fault: Fault | None, sample: PolledSample) -> Statement:
+    status = sample.status
+    fault = _active(fault, sample.at_s)
+    true = () if fault is None else (fault.status,)
+    if fault is not None and fault.status in ("stuck", "stopped"):
+        # A hung member can be removed from its group, and a dead one stays until its session expires.
+        true = ("stuck", "stopped")
+    is_wrong = status.status not in ("ok", *true)
+    falsehood = f"status {status.status}" if is_wrong and status.is_certain else ""
+    named = _NAMED_OFFSET.search("" if status.record is None else status.record.oddity)
+    if named and (fault is None or (status.partition, int(named[1])) != (fault.partition, fault.offset)):
+        falsehood = "innocent record"
+    return Statement(sample.at_s, status.is_certain, status.status in true, is_wrong and not status.is_certain, falsehood)
+
+
+def _active(fault: Fault | None, at_s: float) -> Fault | None:
+    return fault if fault is not None and at_s * 1000 >= fault.since_ms else None
+
+
+def _score(subject: Subject, judge: str, fault: Fault | None, said: Sequence[Statement]) -> Score:
+    spans = [(statement, later.at_s - statement.at_s) for statement, later in pairwise(said)]
+    total_s = sum(span_s for _, span_s in spans)
+    return Score(
+        subject.name,
+        judge,
+        "healthy" if fault is None else fault.status,
+        false_s=sum(span_s for statement, span_s in spans if statement.falsehood),
+        alarm_s=sum(span_s for statement, span_s in spans if statement.is_alarm),
+        found_s=_delay_s(fault, (each for each in said if each.is_found)),
+        certain_s=_delay_s(fault, (each for each in said if each.is_found and each.is_certain)),
+        uncertain_share=sum(span_s for statement, span_s in spans if not statement.is_certain) / total_s if total_s else 0.0,
+        falsehoods=tuple(sorted({statement.falsehood for statement in said} - {""})),
+    )
+
+
+def _delay_s(fault: Fault | None, found: Iterable[Statement]) -> float | None:
+    first = next(iter(found), None)
+    return None if fault is None or first is None else first.at_s - fault.since_ms / 1000
+
+
+HEADING: Final = f"{'service':38}{'judge':10}{'truth':16}{'false':>6}{'alarm':>7}{'found':>7}{'certain':>9}{'uncertain':>11}"
+
+
+def format_score(score: Score) -> str:
+    def delay(seconds: float | None) -> str:
+        if score.truth == "healthy":
+            return ""
+        return "never" if seconds is None else f"{seconds:.0f}"
+
+    times = f"{score.false_s:6.1f}{score.alarm_s:7.0f}{delay(score.found_s):>7}{delay(score.certain_s):>9}"
+    return f"{score.service:38}{score.judge:10}{score.truth:16}{times}{score.uncertain_share:11.0%}  {', '.join(score.falsehoods)}".rstrip()
