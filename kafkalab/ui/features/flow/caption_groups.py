@@ -12,9 +12,6 @@ from kafkalab.ui.model.listings.failover_outlook import RECENT_MS
 from kafkalab.ui.model.listings.lags import listed_reads, readers_of
 from kafkalab.ui.theme.formats import format_offset, short_name
 
-UNREAD_MS: Final = 3_000.0
-"""A group with members counts as stopped once it has fetched nothing while a record has waited this long."""
-
 
 class _Place(NamedTuple):
     position: GroupPartition
@@ -41,11 +38,10 @@ def _unread(subject: Subject, reading: _Reading) -> list[_Place]:
     lagging = [place for place in reading.places if place.position.lag]
     if not lagging or not reading.group.members:
         return lagging
-    lagging = [place for place in lagging if place.position.lag_ms >= UNREAD_MS]
-    readers = readers_of(subject.cluster, reading.group.group_id) if lagging else []
-    topics = {place.partition.topic for place in reading.places}
-    if not readers or any(reader.reads[topic].rate for reader in readers for topic in topics & reader.reads.keys()):
+    readers = readers_of(subject.cluster, reading.group.group_id)
+    if not readers or any(reader.status not in ("stuck", "stopped") for reader in readers):
         return []
+    topics = {place.partition.topic for place in reading.places}
     listed = {topic: listed_reads(readers, reading.group.group_id, topic) for topic in topics}
     # A consumer that has fetched everything, and only has not committed, is not stopped.
     return [

@@ -137,10 +137,10 @@ class Scene:
         self.run(500)
         self.report_reader(first_offset, first_offset)
 
-    def report_reader(self, first_offset: int, position: int) -> None:
+    def report_reader(self, first_offset: int, position: int, status: str = "ok") -> None:
         entry = PartitionReads(0, first_offset, position, end_offset=self.model.partition(*ORDERS_0).high_watermark)
         reads = TopicReads(topic="orders", group="audit", partitions=(entry,))
-        summary = ApplicationSummary(name="audit", status="ok", reads=(reads,))
+        summary = ApplicationSummary(name="audit", status=status, reads=(reads,))
         self.model.applications["audit"] = Application("audit", summary=summary, instances=("1",), groups=("audit",))
 
 
@@ -249,13 +249,15 @@ def test_a_group_that_resumes_at_the_end_is_not_called_new(scene: Scene) -> None
     assert scene.captions()[0].kind is CaptionKind.HEALTHY
 
 
-def test_a_member_that_does_not_fetch_is_stopped_but_one_that_does_not_commit_is_not(scene: Scene) -> None:
+def test_a_stuck_member_that_does_not_fetch_is_stopped_but_one_that_does_not_commit_is_not(scene: Scene) -> None:
     end = scene.model.partition(*ORDERS_0).high_watermark
     scene.join(end, committed=end)
     scene.run(5_000)
     scene.report_reader(end, end)
+    assert scene.captions()[0].kind is CaptionKind.HEALTHY
+    scene.report_reader(end, end, "stuck")
     assert scene.captions()[0].kind is CaptionKind.STOPPED_GROUP
-    scene.report_reader(end, scene.model.partition(*ORDERS_0).high_watermark)
+    scene.report_reader(end, scene.model.partition(*ORDERS_0).high_watermark, "stuck")
     assert scene.captions()[0].kind is CaptionKind.HEALTHY
 
 
