@@ -74,7 +74,7 @@ class ConsumerWatch:
             for progress in partitions:
                 if progress.usage.role.has_lag and progress.lag is not None:
                     offset = progress.committed if is_commit else progress.fetched_offset
-                    backlog = progress.lag.records if is_commit else progress.lag.unfetched
+                    backlog = progress.lag.records if is_commit else progress.lag.unfetched or _held_records(reading, progress, now_ms)
                     clock = self._clock(consumer, reading, progress, now_ms, is_held=is_held) if backlog else Clock.RUNNING
                     standings.append(Standing(reading.topic, progress.partition, offset, backlog, is_commit, clock))
         is_writing = any(standing.backlog for standing in standings) and consumer.is_writing(now_ms)
@@ -184,6 +184,12 @@ def _is_overdue(consumer: Consumer) -> bool:
     intervals_ms = [topic.rhythm.interval_ms for topic in consumer.pace.topics.values()]
     limit_ms = max(BACKLOG_MS_MIN, 1.5 * max([_return_ms(consumer), *intervals_ms]))
     return any(wait.held_ms >= limit_ms for wait in consumer.pace.waits())
+
+
+def _held_records(reading: Reading, progress: Progress, now_ms: float) -> int:
+    """Count the first records of a member that has stopped fetching. They are not lag, but nothing shows that it has processed them."""
+    is_held = progress.may_be_at_first_record and not reading.is_shared and not progress.is_fetched(now_ms)
+    return len(progress.uncommitted) if is_held else 0
 
 
 def _follows_commits(consumer: Consumer, reading: Reading, partitions: list[Progress]) -> bool:

@@ -81,6 +81,8 @@ class Wait:
     is_late: bool = False
     """Whether it is longer than usual, and the consumer is to blame."""
     is_stalled: bool = False
+    is_certain: bool = False
+    """Whether the stall was once judged to be certain. Weaker evidence does not take that back."""
 
     @property
     def is_overtaken(self) -> bool:
@@ -102,6 +104,13 @@ class Wait:
         self.is_delayed = False
         self.is_late = False
         self.is_stalled = False
+        self.is_certain = False
+
+
+class _Batch(NamedTuple):
+    waited_ms: float
+    records: int
+    lag: int
 
 
 class Rhythm:
@@ -112,7 +121,7 @@ class Rhythm:
         """The longest recent wait for a commit."""
         self.commits = 0
         self._remembered_until_ms = 0.0
-        self._last_ms = 0.0
+        self._last: _Batch | None = None
         self._growth = 1.0
 
     @property
@@ -122,7 +131,7 @@ class Rhythm:
     @property
     def patience_ms(self) -> float:
         """How long the next commit may take, by the earlier ones."""
-        return self.interval_ms * min(max(PATIENCE_FACTOR_MIN, 2 * self._growth), PATIENCE_FACTOR_MAX)
+        return self.interval_ms * max(PATIENCE_FACTOR_MIN, 2 * self._growth)
 
     def late_ms(self, interval_ms_min: float) -> float:
         """Return how long a wait must be to count as longer than usual."""
@@ -130,13 +139,23 @@ class Rhythm:
 
     def add(self, waited_ms: float, records: int, lag: int, now_ms: float) -> None:
         """Record a commit that covered ``records`` records and left a lag of ``lag``."""
-        # A slow consumer that commits once per batch gets a larger batch each time, so its intervals grow in step with its lag.
-        self._growth = min(waited_ms / self._last_ms, lag / records) if self._last_ms and records else 1.0
-        self._last_ms = waited_ms
+        batch = _Batch(waited_ms, records, lag)
+        self._growth = 1.0 if self._last is None else _growth(self._last, batch)
+        self._last = batch
         self.commits += 1
         if waited_ms >= self.interval_ms or now_ms > self._remembered_until_ms:
             self.interval_ms = waited_ms
             self._remembered_until_ms = now_ms + max(RHYTHM_MEMORY_MS, PATIENCE_FACTOR_MAX * waited_ms)
+
+
+def _growth(earlier: _Batch, batch: _Batch) -> float:
+    """Return the factor by which the batches of a slow consumer grow, if it always takes everything that is waiting.
+
+    Its batch then covers what the earlier one left, takes longer, and leaves still more. One slow record does only the last two.
+    """
+    if not (earlier.waited_ms and earlier.records and batch.records):
+        return 1.0
+    return min(min(batch.records, earlier.lag) / earlier.records, batch.waited_ms / earlier.waited_ms, batch.lag / batch.records)
 
 
 @dataclass(slots=True)

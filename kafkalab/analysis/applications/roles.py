@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from itertools import pairwise
 from typing import Final
 
@@ -185,18 +185,21 @@ def _is_own_state(application: Application, reading: Reading) -> bool:
 
 
 def _superseded(application: Application) -> set[Reading]:
-    """Return the readings of earlier runs whose topic a later run reads in another group."""
+    """Return the readings of instances that have ended, if another instance has taken over their topic in another group."""
     if application.runs == 1:
         return set()
     in_groups = [reading for reading in application.readings.values() if reading.group]
-    started_ms: defaultdict[str, float] = defaultdict(float)
+    readers: defaultdict[str, set[Instance]] = defaultdict(set)
     for reading in in_groups:
-        for progress in reading.partitions.values():
-            started_ms[reading.topic] = max(started_ms[reading.topic], progress.client.instance.started_ms)
+        readers[reading.topic].update(progress.client.instance for progress in reading.partitions.values())
     former = [reading for reading in in_groups if reading.group not in application.assignments]
-    return {reading for reading in former if _has_ended_before(reading, started_ms[reading.topic])}
+    return {each for each in former if all(_is_succeeded(progress, readers[each.topic]) for progress in each.partitions.values())}
 
 
-def _has_ended_before(reading: Reading, at_ms: float) -> bool:
-    ends_ms = (progress.client.instance.ended_ms for progress in reading.partitions.values())
-    return all(ended_ms is not None and ended_ms < at_ms for ended_ms in ends_ms)
+def _is_succeeded(progress: Progress, readers: Collection[Instance]) -> bool:
+    """Whether a partition's reader has ended before another started, or has left its group while another went on."""
+    ended_ms = progress.client.instance.ended_ms
+    if ended_ms is None:
+        return False
+    has_left = progress.session is not None and progress.session.has_left
+    return any(ended_ms < other.started_ms or (has_left and ended_ms + AWAY_AFTER_MS < other.last_ms) for other in readers)

@@ -34,6 +34,8 @@ ENTRIES_MAX: Final = 256
 SESSIONS_MAX: Final = 32
 WRITING_MS: Final = 5_000
 """A process counts as writing for this long after a write."""
+POLLING_MS: Final = 12_000
+"""A consumer counts as fetching a partition for this long after a Fetch request. kafka-go lets a request wait for 10 s by default."""
 SETUP_APIS: Final = frozenset(
     {*apis_with(ApiRole.HANDSHAKE, ApiRole.REPORT), ApiKey.METADATA, ApiKey.FIND_COORDINATOR, ApiKey.INIT_PRODUCER_ID}
 )
@@ -343,6 +345,19 @@ class Progress:
     def is_off_by_one(self) -> bool:
         """Whether only the last record is uncommitted, as it is if a consumer commits a record's own offset instead of the next one."""
         return self.known_lag == 1 and self.committed is not None and len(self.uncommitted) == 1
+
+    @property
+    def may_be_at_first_record(self) -> bool:
+        """Whether a group member has received records, and has neither committed nor written anything since."""
+        if self.received is None or self.committed is not None or self.is_standalone:
+            return False
+        instance = self.client.instance
+        return "committed" not in instance.milestones and instance.written_ms < self.received.start.at_ms
+
+    def is_fetched(self, now_ms: float) -> bool:
+        """Whether the reader still asks for this partition."""
+        received_ms = 0.0 if self.received is None else self.received.at_ms
+        return now_ms - max(received_ms, self.polls.requested_ms or 0.0) < POLLING_MS
 
     def is_committed(self, offset: int) -> bool:
         return self.committed is not None and offset < self.committed

@@ -3,27 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Final
 
 from kafkalab.analysis.applications.consumers import REBALANCING, offline_reason, rebalance_reason
 from kafkalab.analysis.applications.faults import AT_WORK_WITHIN_MS, Faults
 from kafkalab.analysis.applications.identities import CANNOT_TELL_APART, may_be_several_programs
 from kafkalab.analysis.applications.progress import Role
 from kafkalab.analysis.applications.state import Application, Consumer, Instance, Reading, Stoppage, Verdict
+from kafkalab.analysis.applications.verdicts import urgency
 from kafkalab.analysis.applications.wording import format_duration
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.engine.telemetry.applications import Status
 from kafkalab.engine.telemetry.levels import GroupLevel
-
-BY_URGENCY: Final[tuple[Status, ...]] = ("failing", "stopped", "stuck", "waiting", "falling-behind", "ok")
-"""If several statuses apply to a running application, the first of these is its status."""
 
 
 def judge(application: Application, groups: Mapping[str, GroupLevel], faults: Faults, now_ms: float) -> Verdict:
     if not application.is_alive:
         return _exited(application)
-    problems = _problems(application, groups, faults, now_ms)
-    verdict = min(problems, key=lambda each: (BY_URGENCY.index(each.status), not each.is_certain), default=None) or _ok(application)
+    problems = list(_problems(application, groups, faults, now_ms))
+    if any(each.status == "waiting" for each in problems):
+        # While it is held up, its speed says nothing about it.
+        problems = [each for each in problems if each.status != "falling-behind"]
+    verdict = min(problems, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=None) or _ok(application)
     if faults.is_overloaded and verdict.status != "failing" and not (verdict.status == "stuck" and verdict.is_certain):
         verdict = _doubted(
             verdict, translatable("KafkaLab is short of CPU time, so it cannot tell a slow application from a slow machine.")
@@ -84,6 +83,8 @@ def _stoppage_reason(consumer: Consumer, stoppage: Stoppage, now_ms: float) -> s
         return text.format(topic=topic, group=consumer.group, lag=lag)
     if consumer.pace.topics[topic].is_commit:
         text = translatable("It has committed no new offset for {partition} in {span}, and has a lag of {lag:,} on {topic}.")
+    elif not lag:
+        text = translatable("It has stopped fetching {partition}, and has not committed the records that it received.")
     else:
         text = translatable("It has fetched no new records from {partition} in {span}, and has a lag of {lag:,} on {topic}.")
     span = format_duration(stoppage.stalled_ms(now_ms), is_growing=True)
@@ -111,6 +112,11 @@ def _doubts(application: Application, consumers: Sequence[Consumer]) -> Iterator
     for reading in _readings_with(consumers, Role.UNKNOWN):
         text = translatable("It read {topic} without joining a group, and has left records unread. It may have finished, or may come back.")
         yield text.format(topic=reading.topic)
+    for consumer in application.consumers.values():
+        if application.is_running and consumer.client.instance.has_exited and consumer.presence.has_stopped:
+            for reading in filter(consumer.lag_on, consumer.readings):
+                text = translatable("An instance that read {topic} in group {group} has exited, and no other has taken over its records.")
+                yield text.format(topic=reading.topic, group=consumer.group)
     for consumer in present:
         for reading, partitions in consumer.readings.items():
             topic = consumer.pace.topics.get(reading.topic)
@@ -162,7 +168,7 @@ def _progress_reports(consumers: Sequence[Consumer], lag: int) -> Iterator[str]:
     if backlogs:
         yield translatable("It has a lag of {lag:,}.").format(lag=lag)
     if any(consumer.committed_topics for consumer in consumers) or any(topic.is_commit and topic.rhythm.commits for topic in topics):
-        yield translatable("It keeps up with the records that arrive.")
+        yield translatable("Its commits keep up with the records that arrive.")
     for consumer in consumers:
         for reading, progress in consumer.partitions:
             if progress.received is None:

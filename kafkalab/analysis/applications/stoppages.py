@@ -9,22 +9,19 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 from kafkalab.analysis.applications.parts import separate_groups
-from kafkalab.analysis.applications.state import Consumer, Progress, Reading, Stoppage, TrackedClient
+from kafkalab.analysis.applications.state import Consumer, Instance, Progress, Reading, Stoppage, TrackedClient
 from kafkalab.analysis.applications.suspects import Suspects
+from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, judge_stall
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.levels import PartitionKey
 from kafkalab.engine.telemetry.share import InFlightKey
 from kafkalab.engine.telemetry.view import LevelView
 
-PAUSED_AFTER_MS: Final = 10_000
-"""A library that fetches in the background has paused a partition if it has not asked for it for this long."""
 STEADY_MS_MIN: Final = 60_000
 """A consumer that ran for this long without a break was not a batch or a test. Nor is a connector's task."""
 SHUTDOWN_MS_MAX: Final = 30_000
 """How long a process that is shutting down may outlive its consumer. It is the grace period that Kubernetes gives by default."""
-MAY_BE_COLLECTING: Final = translatable("Fewer records wait than it usually commits at once, so it may be collecting a batch.")
-MAY_COME_BACK: Final = translatable("It may have finished its work, or may come back for these records.")
 
 
 class StoppageJudge:
@@ -52,7 +49,7 @@ class StoppageJudge:
         presence = consumer.presence
         waiting = [progress for progress in partitions if progress.known_lag]
         application = consumer.client.instance.application
-        if not waiting or not any(instance.is_alive and instance.started_ms <= presence.last_ms for instance in application.instances):
+        if not waiting or not any(_has_outlived(instance, consumer) for instance in application.instances):
             return None
         if consumer.group in separate_groups(application):
             # The clients that are still connected may belong to other programs, so this group counts as exited.
@@ -75,29 +72,25 @@ class StoppageJudge:
             # A library that commits before processing has already committed the record, which may be the last of its partition.
             is_only_part = any(progress.wait is not None and progress.wait.is_overtaken for progress in stalled)
             suspect = self._suspects.main(reading, late if is_only_part else partitions, looks_back=True)
-        if suspect.is_adjacent:
-            return Stoppage("stuck", reading, late, suspect, "")
-        if not stalled:
-            return None
-        if all(_may_be_done(consumer, reading, progress) for progress in stalled):
+        if stalled and not suspect.is_adjacent and all(_may_be_done(consumer, reading, progress) for progress in stalled):
             return Stoppage("ok", reading, stalled, suspect, "")
-        was_certain = any(each.reading is reading and each.is_certain_hang for each in consumer.stoppages)
-        return Stoppage("stuck", reading, late, suspect, "" if was_certain else self._doubt(consumer, reading, stalled, now_ms))
+        rhythm = consumer.pace.topics[reading.topic].rhythm
+        has_lost_locks = reading.is_shared and rhythm.is_known and any(self._has_lost_locks(consumer, reading, each) for each in stalled)
+        waits = [progress.wait for progress in late if progress.wait is not None]
+        doubt = self._doubt(consumer, reading, stalled, now_ms)
+        stall = judge_stall(rhythm, waits, has_proof=suspect.is_adjacent or has_lost_locks, doubt=doubt)
+        return None if stall is None else Stoppage("stuck", reading, late, suspect, stall.doubt)
 
     def _doubt(self, consumer: Consumer, reading: Reading, stalled: list[Progress], now_ms: float) -> str:
-        topic = consumer.pace.topics[reading.topic]
-        waits = [progress.wait for progress in stalled if progress.wait is not None]
-        if reading.is_shared and topic.rhythm.is_known and any(self._has_lost_locks(consumer, reading, each) for each in stalled):
-            return ""
-        if not topic.is_commit:
+        """Return the harmless explanation that a consumer's fetches and writes allow, if any."""
+        if not reading.is_shared and any(progress.may_be_at_first_record for progress in stalled):
+            return translatable("It has never committed there. Its handler may be blocked at its first records, or it may be busy or done.")
+        if not consumer.pace.topics[reading.topic].is_commit:
             return translatable("Only its fetches show its progress, so it may also be busy, or have paused or finished.")
         if not any(self._holds_records(consumer, progress, now_ms) for progress in stalled):
             return translatable("It no longer fetches from there. It may have stopped polling, or have paused the partition on purpose.")
-        if not topic.rhythm.is_known:
-            return translatable("It has fetched further, and its usual time between commits is unknown, so it may just commit rarely.")
-        if all(wait.may_be_collecting for wait in waits):
-            return MAY_BE_COLLECTING
-        if consumer.is_writing(now_ms) and not any(wait.is_overtaken for wait in waits):
+        is_overtaken = any(progress.wait is not None and progress.wait.is_overtaken for progress in stalled)
+        if consumer.is_writing(now_ms) and not is_overtaken:
             return translatable("It still writes records, so it may be working through a long batch.")
         return ""
 
@@ -116,9 +109,15 @@ class StoppageJudge:
         if progress.received is None:
             # The client's fetches cannot be told from those for another group.
             return any(reading.is_ambiguous for reading in consumer.client.instance.application.readings.values())
-        asked_ms = max(progress.received.at_ms, progress.polls.requested_ms or 0.0)
-        has_paused = now_ms - asked_ms >= PAUSED_AFTER_MS and self._prefetches(consumer.client)
+        has_paused = not progress.is_fetched(now_ms) and self._prefetches(consumer.client)
         return bool(progress.uncommitted) and not has_paused
+
+
+def _has_outlived(instance: Instance, consumer: Consumer) -> bool:
+    """Whether an instance that is still alive ran the consumer, or was in its group with it."""
+    if not instance.is_alive or instance.started_ms > consumer.presence.last_ms:
+        return False
+    return instance is consumer.client.instance or any(client.latest_session(consumer.group) for client in instance.clients.values())
 
 
 def _may_be_done(consumer: Consumer, reading: Reading, progress: Progress) -> bool:

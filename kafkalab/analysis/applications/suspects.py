@@ -13,6 +13,7 @@ from typing import Final
 from kafkalab.analysis.applications.deliveries import Deliveries
 from kafkalab.analysis.applications.odd_records import Inspection
 from kafkalab.analysis.applications.state import Progress, Reading, Suspect, entry
+from kafkalab.analysis.applications.verdicts import Clues, main_suspect
 
 PARTITIONS_INSPECTED_MAX: Final = 16
 INSPECTIONS_MAX: Final = 2_000
@@ -41,7 +42,7 @@ class Suspects:
         return Suspect(progress, entry(self._inspections, key, inspect, INSPECTIONS_MAX))
 
     def main(self, reading: Reading, candidates: Sequence[Progress], *, looks_back: bool = False) -> Suspect:
-        """Choose the partition with an unusual record, or else the one with the oldest uncommitted record.
+        """Inspect some partitions, and choose the one at which the consumer most likely stopped.
 
         :param looks_back: also consider the last committed record of each partition.
         """
@@ -49,7 +50,7 @@ class Suspects:
         suspects = [self.at(reading, progress, progress.resume_offset) for progress in candidates]
         if looks_back:
             suspects += filter(None, (self.last_committed(reading, progress) for progress in candidates))
-        return min(suspects, key=_rank)
+        return main_suspect(suspects, _clues)
 
     def last_committed(self, reading: Reading, progress: Progress) -> Suspect | None:
         """Return the last committed record of a partition, if the consumer's latest run received it and it is unusual."""
@@ -59,9 +60,16 @@ class Suspects:
         return suspect if suspect.is_committed else None
 
 
-def _rank(suspect: Suspect) -> tuple[float, ...]:
+def _clues(suspect: Suspect) -> Clues:
     progress, inspection = suspect
     delivered_ms = inspection.delivered_ms
     if delivered_ms is None:
         delivered_ms = progress.received.at_ms if progress.received is not None and progress.uncommitted else math.inf
-    return not suspect.is_adjacent, inspection.odd is None, suspect.is_committed, not progress.known_lag, delivered_ms, progress.partition
+    return Clues(
+        progress.partition,
+        has_lag=bool(progress.known_lag),
+        waiting_since_ms=delivered_ms,
+        has_unusual_record=inspection.odd is not None,
+        is_adjacent=suspect.is_adjacent,
+        is_committed=suspect.is_committed,
+    )

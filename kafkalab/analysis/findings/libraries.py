@@ -27,6 +27,8 @@ KAFKA_GO: Final = "kafka-go"
 KAFKAJS: Final = "KafkaJS"
 BASED_ON_LIBRDKAFKA: Final = (LIBRDKAFKA, DOTNET)
 """The .NET client is based on librdkafka and behaves like the other wrappers, but has its own config names."""
+FETCH_WHEN_POLLED: Final = (JAVA, KAFKA_PYTHON, KAFKAJS)
+"""The libraries that stop fetching while the handler is blocked. The others fetch in the background until their buffers are full."""
 
 _MARKS: Final = (
     ("apache-kafka-java", JAVA),

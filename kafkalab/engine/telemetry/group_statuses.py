@@ -8,7 +8,8 @@ from typing import Literal, NamedTuple
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 
-GroupCondition = Literal["ok", "rebalancing", "falling-behind", "stuck", "stopped", "abandoned"]
+GroupCondition = Literal["ok", "waiting", "rebalancing", "falling-behind", "stuck", "stopped", "abandoned"]
+"""``waiting`` means that an open transaction blocks the group."""
 
 
 class GroupStatusKey(NamedTuple):
@@ -27,7 +28,9 @@ class WaitingRecord(NamedTuple):
     timestamp_ms: int | None = None
     """None if it has no usable timestamp, or could not be read."""
     oddity: str = ""
-    """A sentence that says how it differs from its neighbors."""
+    """A sentence that says how this record, or a later one, differs from its neighbors."""
+    odd_offset: int | None = None
+    """The offset of the record that ``oddity`` describes."""
 
 
 class Rewind(NamedTuple):

@@ -7,19 +7,20 @@ import math
 import threading
 import time
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Final
 
 from kafkalab.analysis.applications.polled.sampling import GroupSample, PartitionSample, TopicSample
 from kafkalab.analysis.applications.polled.state import Position
 from kafkalab.analysis.applications.polled.watch import GroupWatch
+from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, PartitionKey, TopicKey
+from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, PartitionKey, ReplicaLevel, TopicKey
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.lab.attached.rounds import Round
 from kafkalab.lab.attached.waiting_records import RecordFinder
@@ -156,13 +157,9 @@ class StatusKeeper:
 
     def _topic_samples(self, view: LevelView, due: Mapping[str, float]) -> dict[str, dict[str, TopicSample]]:
         partitions: dict[str, defaultdict[str, dict[int, PartitionSample]]] = {name: defaultdict(dict) for name in due}
-        offsets = view.of(GroupOffsetKey) if due else {}
-        for key, level in offsets.items():
-            if key.group_id in due:
-                read_ms = due[key.group_id]
-                age_ms = max(0.0, read_ms - self._ends_read_ms.get(TopicPartition(key.topic, key.partition), read_ms))
-                sample = PartitionSample(level.offset, _readable(view, key.topic, key.partition), age_ms)
-                partitions[key.group_id][key.topic][key.partition] = sample
+        for (name, topic, partition), offset in _offsets(view, due).items():
+            age_ms = max(0.0, due[name] - self._ends_read_ms.get(TopicPartition(topic, partition), due[name]))
+            partitions[name][topic][partition] = _partition_sample(offset, view.leader_replica(topic, partition), age_ms)
         return {name: _with_topic_ids(view, topics) for name, topics in partitions.items()}
 
     def _publish(self) -> None:
@@ -170,11 +167,26 @@ class StatusKeeper:
             self._hub.take_in((), {GroupStatusKey(name): status for name, status in changes.items()}, 0)
 
 
-def _readable(view: LevelView, topic: str, partition: int) -> range | None:
-    replica = view.leader_replica(topic, partition)
+def _offsets(view: LevelView, groups: Collection[str]) -> dict[tuple[str, str, int], int | None]:
+    """Return some groups' committed offsets, keyed by group, topic and partition. An assigned partition without one has None."""
+    offsets: dict[tuple[str, str, int], int | None] = {}
+    for name in groups:
+        level = view.get(GroupKey(name))
+        # Command-line consumers do not commit.
+        if level is not None and not is_tool_name(name):
+            offsets.update(((name, topic, partition), None) for member in level.members for topic, partition in member.assignment)
+    committed = view.of(GroupOffsetKey) if groups else {}
+    for key, offset in committed.items():
+        if key.group_id in groups:
+            offsets[key.group_id, key.topic, key.partition] = offset.offset
+    return offsets
+
+
+def _partition_sample(committed: int | None, replica: ReplicaLevel | None, age_ms: float) -> PartitionSample:
     if replica is None or replica.high_watermark < 0:
-        return None
-    return range(max(0, replica.log_start_offset), replica.high_watermark if replica.last_stable_offset < 0 else replica.last_stable_offset)
+        return PartitionSample(committed, None, age_ms)
+    end = replica.high_watermark if replica.last_stable_offset < 0 else replica.last_stable_offset
+    return PartitionSample(committed, range(max(0, replica.log_start_offset), end), age_ms, end < replica.high_watermark)
 
 
 def _with_topic_ids(view: LevelView, topics: Mapping[str, Mapping[int, PartitionSample]]) -> dict[str, TopicSample]:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.applications.deliveries import RECORDS_AFTER
 from kafkalab.analysis.applications.odd_records import find_odd_record
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGroup, PolledTopic
@@ -16,7 +17,6 @@ from kafkalab.engine.telemetry.group_statuses import WaitingRecord
 
 RECORDS_PER_TOPIC_MAX: Final = 8
 """How many of a group's waiting records in one topic are compared. Its other partitions are not read."""
-PEERS_MAX: Final = 20
 CLOCK_SKEW_MS_MAX: Final = 300_000
 TIMESTAMP_MS_MIN: Final = 10**12
 """An earlier timestamp, from before September 2001, is a placeholder or is in seconds."""
@@ -57,8 +57,8 @@ def find_waiting_record(data: bytes, aborted: Iterable[AbortedTransaction], offs
         for position, header, is_delivered in _batches(data, aborted):
             if is_delivered:
                 later = (record for record in records_of(data, position, header) if record.offset >= offset)
-                records.extend(islice(later, PEERS_MAX - len(records)))
-            if len(records) >= PEERS_MAX:
+                records.extend(islice(later, RECORDS_AFTER - len(records)))
+            if len(records) >= RECORDS_AFTER:
                 break
             skipped_to = max(skipped_to, header.next_offset)
     except ApiError:
@@ -68,10 +68,11 @@ def find_waiting_record(data: bytes, aborted: Iterable[AbortedTransaction], offs
     if not records:
         return Lookup(skipped_to)
     first = records[0]
-    odd = find_odd_record(records, first.offset)
-    oddity = odd.description if odd is not None and odd.offset == first.offset else ""
     is_plausible = TIMESTAMP_MS_MIN <= first.timestamp <= now_ms + CLOCK_SKEW_MS_MAX
-    return Lookup(first.offset, WaitingRecord(first.offset, first.timestamp if is_plausible else None, oddity))
+    record = WaitingRecord(first.offset, first.timestamp if is_plausible else None)
+    if (odd := find_odd_record(records, first.offset)) is not None:
+        record = record._replace(oddity=odd.description, odd_offset=odd.offset)
+    return Lookup(first.offset, record)
 
 
 def _batches(data: bytes, aborted: Iterable[AbortedTransaction]) -> Iterator[tuple[int, BatchHeader, bool]]:

@@ -23,11 +23,14 @@ _REBALANCING: Final = (*REBALANCING, "Assigning", "Reconciling")
 
 
 class PartitionSample(NamedTuple):
-    committed: int
+    committed: int | None
+    """None if a member has the partition, and the group has no offset for it."""
     readable: range | None
     """From the log start offset to the last stable offset. None without a leader's report."""
     age_ms: float = 0.0
     """How much older ``readable`` is than ``committed``."""
+    has_open_transaction: bool = False
+    """Whether the log goes on after ``readable``."""
 
 
 class TopicSample(NamedTuple):
@@ -101,7 +104,7 @@ class Sampling:
         topic = self._group.topics[name]
         samples = self._sample.topics[name].partitions
         before = topic.places
-        moves = {number: sample.committed - before[number].position.offset for number, sample in samples.items() if number in before}
+        moves = {number: _moved(before[number], sample) for number, sample in samples.items() if number in before}
         committers = {self._owner(name, number) for number, moved in moves.items() if moved}
         topic.places = {}
         for number, sample in samples.items():
@@ -109,15 +112,13 @@ class Sampling:
             if sample.readable is None and old is None:
                 continue
             old_end = 0 if old is None else old.end
-            place = self._place(Position(name, number, sample.committed), sample.readable, old)
+            place = self._place(name, number, sample, old)
             topic.places[number] = place
             if self._owner(name, number) in committers:
                 # The commit came after the previous sample, when the log was at least that long.
                 place.left_min = max(0, old_end - place.next_offset)
             if moves.get(number, 0) < 0:
                 self._moves.append(_Move(place.position, -moves[number]))
-        if not before:
-            topic.first_lag = sum(place.offsets for place in topic.places.values())
         is_active = self._attend(name, {number for number, moved in moves.items() if moved > 0})
         return [self._standing(place, samples[number], moves.get(number, 0), is_active=is_active) for number, place in topic.places.items()]
 
@@ -137,21 +138,42 @@ class Sampling:
         left = LagBounds(min(place.left_min, backlog), place.offsets + unseen)
         return Standing(topic, partition, offset, backlog, clock=clock, owner=self._owner(topic, partition), left=left)
 
-    def _place(self, position: Position, readable: range | None, old: Place | None) -> Place:
+    def _place(self, topic: str, partition: int, sample: PartitionSample, old: Place | None) -> Place:
+        readable = sample.readable
         if readable is None:
             assert old is not None
             readable = range(old.end)
+        if sample.committed is not None:
+            position = Position(topic, partition, sample.committed)
+            self._group.has_caught_up |= sample.committed == readable.stop > 0
+        elif old is not None and old.is_assumed:
+            position = old.position
+        else:
+            # The group may have started at the end, so only the records that arrive from now on are known to wait for it.
+            position = Position(topic, partition, readable.stop)
         start = max(position.offset, readable.start)
-        self._group.has_caught_up |= position.offset == readable.stop > 0
         if old is None or old.position != position:
-            return Place(position, start, readable.stop, is_first=old is None, since_ms=self._now_ms, first_end=readable.stop)
-        if not old.offsets:
-            old.is_first = False
-            old.since_ms = self._now_ms
-            old.first_end = readable.stop
-        old.start = max(old.start, start)
-        old.end = readable.stop
-        return old
+            place = Place(position, start, readable.stop, is_first=old is None, since_ms=self._now_ms, first_end=readable.stop)
+        else:
+            place = old
+            self._extend(place, start, readable.stop)
+        place.is_assumed = sample.committed is None
+        # A consumer that has committed past the last stable offset does not use read_committed.
+        if not sample.has_open_transaction or position.offset > readable.stop or waiting_records(self._group, place):
+            place.blocked_since_ms = None
+        elif place.blocked_since_ms is None:
+            place.blocked_since_ms = self._now_ms
+        return place
+
+    def _extend(self, place: Place, start: int, end: int) -> None:
+        if not place.offsets:
+            place.is_first = False
+            place.since_ms = self._now_ms
+            place.first_end = end
+        if end != place.end:
+            place.blocked_since_ms = None
+        place.start = max(place.start, start)
+        place.end = end
 
     def _attend(self, name: str, advanced: set[int]) -> bool:
         """Update a topic's attendance, and return whether anything works on the topic."""
@@ -224,6 +246,14 @@ class Sampling:
             furthest = max(self._moves, key=lambda move: move.offsets)
             topic, partition, offset = furthest.position
             self._group.rewind = Rewind(self._now_ms, topic, partition, offset + furthest.offsets, offset, len(self._moves))
+
+
+def _moved(old: Place, sample: PartitionSample) -> int:
+    """Return how far a committed offset has moved. A first commit is a step forward, wherever it is."""
+    if sample.committed is None:
+        return 0
+    offsets = sample.committed - old.position.offset
+    return max(1, offsets) if old.is_assumed else offsets
 
 
 def waiting_records(group: PolledGroup, place: Place) -> int:

@@ -45,6 +45,10 @@ class Place:
     """When ``end`` was first seen beyond ``start``."""
     first_end: int
     """What ``end`` was then."""
+    is_assumed: bool = False
+    """Whether the group has no committed offset here. ``position`` is then the end of the log when a member first had the partition."""
+    blocked_since_ms: float | None = None
+    """Since when an open transaction has hidden all of the records after ``position``."""
     left_min: int = 0
     """The lag that its owner's last commit is known to have left here."""
     lookup: Lookup | None = None
@@ -91,9 +95,6 @@ class PolledTopic:
     topic_id: str
     places: dict[int, Place] = field(default_factory=dict)
     attendance: Attendance = field(default_factory=Attendance)
-    first_lag: int = 0
-    old_end: Position | None = None
-    """The end of a partition that had an old record waiting at the first look. None once the group is seen to catch up."""
     status: GroupStatus = field(default_factory=GroupStatus)
 
     @property
@@ -115,7 +116,6 @@ class Unrest:
 @dataclass(slots=True)
 class PolledGroup:
     pace: Pace
-    first_ms: float
     read_ms: float
     coordinator_id: int
     topics: dict[str, PolledTopic] = field(default_factory=dict)

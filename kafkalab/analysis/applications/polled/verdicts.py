@@ -7,15 +7,14 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.applications.consumers import CONNECT_COMMIT_MS
-from kafkalab.analysis.applications.pace import LATE_MS_MIN, PATIENCE_FACTOR_MIN, TopicPace
+from kafkalab.analysis.applications.pace import LATE_MS_MIN, PATIENCE_FACTOR_MIN, PATIENCE_MS_MIN, TopicPace
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import REPLACEMENTS_MIN, Place, PolledGroup, PolledTopic
-from kafkalab.analysis.applications.stoppages import MAY_BE_COLLECTING, MAY_COME_BACK, SHUTDOWN_MS_MAX
+from kafkalab.analysis.applications.stoppages import SHUTDOWN_MS_MAX
+from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, Clues, judge_stall, main_suspect, urgency
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus, WaitingRecord
 
-WATCHED_MS: Final = PATIENCE_FACTOR_MIN * CONNECT_COMMIT_MS
-"""How long a group whose rhythm is unknown must be watched. It covers the longest default commit interval."""
 OLD_RECORD_MS: Final = 60_000
 """A record that is this old at the first look gives a first answer."""
 ABANDONED_MS: Final = 24 * 3_600_000
@@ -26,10 +25,10 @@ UNREST_MS_MIN: Final = 60_000
 REBALANCES_SEEN_MIN: Final = 3
 UNREST_READ_MS: Final = 8_000
 """How often to ask for the members of a group that has not settled."""
-_BY_URGENCY: Final[Sequence[GroupCondition]] = ("stopped", "stuck", "rebalancing", "falling-behind", "abandoned", "ok")
 _OK: Final = GroupStatus()
 _NOT_WATCHED: Final = translatable("KafkaLab has not watched it long enough to be sure.")
 _UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these offsets may hold only transaction markers or aborted records.")
+_NEVER_COMMITTED: Final = translatable("It has never committed there. Its handler may be blocked, or it may not commit at all.")
 _MAY_BE_DEPLOYING: Final = translatable("Its members may be restarting one after another.")
 _MAY_BE_MISSED: Final = translatable("KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.")
 
@@ -40,7 +39,7 @@ def judge_group(group: PolledGroup) -> GroupStatus:
         topic = group.topics[name]
         topic.status = _TopicJudge(group, topic, pace).judge()
     statuses = (topic.status for topic in group.topics.values())
-    return replace(min(statuses, key=_urgency, default=_OK), rewind=group.rewind)
+    return replace(min(statuses, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=_OK), rewind=group.rewind)
 
 
 def is_abandoned(topic: PolledTopic, now_ms: float) -> bool:
@@ -65,10 +64,6 @@ def _were_members_read(group: PolledGroup, place: Place) -> bool:
     return group.members_ms - place.since_ms >= LATE_MS_MIN
 
 
-def _urgency(status: GroupStatus) -> tuple[bool, bool, int]:
-    return status.status in ("ok", "abandoned"), not status.is_certain, _BY_URGENCY.index(status.status)
-
-
 def _age_ms(place: Place, now_ms: float) -> float:
     """Return the age of a record that waited at the first look, by its timestamp. 0 if it is unknown."""
     record = place.record
@@ -85,7 +80,7 @@ class _TopicJudge:
         self._waiting = [place for place in looked_up if waiting_records(group, place)]
 
     def judge(self) -> GroupStatus:
-        return self._stop() or self._rebalance() or self._stall() or self._growth() or self._first_answer() or _OK
+        return self._stop() or self._rebalance() or self._stall() or self._blocked() or self._growth() or self._first_answer() or _OK
 
     def _stop(self) -> GroupStatus | None:
         attendance = self._topic.attendance
@@ -98,7 +93,9 @@ class _TopicJudge:
         returns = attendance.returns
         is_regular = returns.is_known
         # A consumer that never joins, as in Flink, shows itself only when it commits.
-        patience_ms = returns.patience_ms if is_regular or self._group.last_member_ids else max(returns.patience_ms, WATCHED_MS)
+        patience_ms = returns.patience_ms
+        if not is_regular and not self._group.last_member_ids:
+            patience_ms = max(patience_ms, PATIENCE_FACTOR_MIN * CONNECT_COMMIT_MS)
         if attendance.away_ms < patience_ms:
             is_suspect = attendance.was_steady or self._topic.has_leftovers
             return self._at(self._waiting, "stopped", MAY_COME_BACK) if is_suspect and not is_regular else None
@@ -129,23 +126,28 @@ class _TopicJudge:
         return GroupStatus(status="rebalancing", doubt=_MAY_BE_DEPLOYING, seen_since_ms=unrest.since_ms)
 
     def _stall(self) -> GroupStatus | None:
-        stalled = [place for place in self._waiting if place.wait is not None and place.wait.is_stalled]
-        if not any(_were_members_read(self._group, place) for place in stalled):
+        late = [place for place in self._waiting if place.wait is not None and place.wait.is_late]
+        if not any(_were_members_read(self._group, place) for place in late):
             return None
-        before = self._topic.status
-        was_certain = before.status == "stuck" and before.is_certain and any(_is_named(place, before) for place in stalled)
-        status = self._at(stalled, "stuck", "" if was_certain else self._doubt(stalled))
-        others = sum(place.wait is not None and place.wait.is_stalled for place in self._topic.places.values()) - 1
-        return replace(status, other_partitions=others)
+        waits = [place.wait for place in late if place.wait is not None]
+        doubt = _NEVER_COMMITTED if all(place.is_assumed for place in late) else ""
+        stall = judge_stall(self._pace.rhythm, waits, has_proof=any(self._clues(place).is_adjacent for place in late), doubt=doubt)
+        if stall is None:
+            return None
+        stalled = sum(place.wait is not None and place.wait.is_stalled for place in self._topic.places.values())
+        return replace(self._at(late, "stuck", stall.doubt), other_partitions=max(0, stalled - 1))
 
-    def _doubt(self, stalled: Sequence[Place]) -> str:
-        waits = [place.wait for place in stalled if place.wait is not None]
-        watched = [wait for wait in waits if wait.neglected_ms >= WATCHED_MS]
-        if not self._pace.rhythm.is_known:
-            return "" if watched else _NOT_WATCHED
-        if all(wait.may_be_collecting for wait in waits) and not any(wait.is_overtaken for wait in watched):
-            return MAY_BE_COLLECTING
-        return ""
+    def _blocked(self) -> GroupStatus | None:
+        """Report the partition in which an open transaction has kept the group's members waiting longest."""
+        blocked = [(place.blocked_since_ms, number) for number, place in self._topic.places.items() if place.blocked_since_ms is not None]
+        if not blocked or not self._topic.attendance.has_members:
+            return None
+        since_ms, partition = min(blocked)
+        if self._now_ms - since_ms < PATIENCE_MS_MIN:
+            return None
+        place = self._topic.places[partition]
+        record = WaitingRecord(place.end)
+        return GroupStatus(status="waiting", topic=place.position.topic, partition=partition, record=record, seen_since_ms=since_ms)
 
     def _growth(self) -> GroupStatus | None:
         trend = self._pace.trend
@@ -163,32 +165,17 @@ class _TopicJudge:
 
     def _first_answer(self) -> GroupStatus | None:
         """Judge by the age of the records that waited at the first look, until the commits say more."""
-        topic = self._topic
         limit_ms = max(OLD_RECORD_MS, PATIENCE_FACTOR_MIN * self._group.commit_ms_min)
         old = [place for place in self._waiting if _age_ms(place, place.since_ms) >= limit_ms]
         # A wait is forgiven while its member works through another backlog.
         unserved = [place for place in old if not self._pace.rhythm.commits or (place.wait is not None and place.wait.passed_ms)]
-        if old and topic.old_end is None and not self._pace.rhythm.commits:
-            topic.old_end = old[0].position._replace(offset=old[0].first_end)
-        if unserved:
-            return self._at(unserved, "stuck", _NOT_WATCHED)
-        end = topic.old_end
-        place = None if end is None else topic.places.get(end.partition)
-        is_behind = sum(place.offsets for place in topic.places.values()) >= topic.first_lag
-        if end is None or place is None or place.start >= end.offset or not is_behind or self._now_ms - self._group.first_ms > WATCHED_MS:
-            topic.old_end = None
-            return None
-        since_ms = self._group.first_ms
-        return GroupStatus(status="falling-behind", doubt=_NOT_WATCHED, topic=end.topic, partition=end.partition, seen_since_ms=since_ms)
+        return self._at(unserved, "stuck", _NOT_WATCHED) if unserved else None
 
     def _at(self, places: Sequence[Place], status: GroupCondition, doubt: str) -> GroupStatus:
-        """Name the place with an unusual record, or else the one that has waited longest."""
-        place = min(places, key=self._rank)
-        if all(each.is_denied and each.end == each.first_end for each in places):
-            doubt = _UNREADABLE
+        place = main_suspect(places, self._clues)
         return GroupStatus(
             status=status,
-            doubt=doubt,
+            doubt=_UNREADABLE if _may_be_empty(places) else doubt,
             topic=place.position.topic,
             partition=place.position.partition,
             record=place.record or WaitingRecord(place.next_offset),
@@ -197,10 +184,16 @@ class _TopicJudge:
             is_restarting=sum(at_ms >= place.since_ms for at_ms in self._group.replaced_ms) >= REPLACEMENTS_MIN,
         )
 
-    def _rank(self, place: Place) -> tuple[float, ...]:
-        is_odd = place.record is not None and bool(place.record.oddity)
-        return not is_odd, not place.offsets, place.since_ms, -_age_ms(place, self._now_ms), place.position.partition
+    def _clues(self, place: Place) -> Clues:
+        odd_offset = None if place.record is None else place.record.odd_offset
+        return Clues(
+            place.position.partition,
+            has_lag=bool(place.offsets),
+            waiting_since_ms=place.since_ms - _age_ms(place, place.since_ms),
+            has_unusual_record=odd_offset is not None,
+            is_adjacent=odd_offset == place.next_offset and not place.is_assumed,
+        )
 
 
-def _is_named(place: Place, status: GroupStatus) -> bool:
-    return place.position.partition == status.partition
+def _may_be_empty(places: Sequence[Place]) -> bool:
+    return all(place.is_denied and place.end == place.first_end for place in places)

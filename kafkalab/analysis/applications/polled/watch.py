@@ -36,7 +36,7 @@ class GroupWatch:
         """Take a sample of a group whose offsets have just been read."""
         group = self._groups.get(group_id)
         if group is None:
-            group = PolledGroup(Pace(sample.at_ms, STEP_MS_MAX), sample.at_ms, sample.at_ms, sample.level.coordinator_id)
+            group = PolledGroup(Pace(sample.at_ms, STEP_MS_MAX), sample.at_ms, sample.level.coordinator_id)
             self._groups[group_id] = group
         Sampling(group, sample).apply()
         if group.rewind is not None and sample.at_ms - group.rewind.at_ms > REWIND_SHOWN_MS:

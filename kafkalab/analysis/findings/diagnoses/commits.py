@@ -8,15 +8,15 @@ from collections import deque
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.applications.state import Instance
+from kafkalab.analysis.applications.state import Instance, Reading
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
-from kafkalab.analysis.findings.libraries import BASED_ON_LIBRDKAFKA, KAFKA_GO
+from kafkalab.analysis.findings.libraries import BASED_ON_LIBRDKAFKA, FETCH_WHEN_POLLED, KAFKA_GO
 from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, OffsetsReset, TopicDeleted
 from kafkalab.engine.telemetry.findings import RequestId
@@ -25,12 +25,20 @@ from kafkalab.engine.telemetry.frameworks import connector_of
 _COMMITS: Final = apis_with(ApiRole.COMMIT)
 _CONSOLE_GROUP: Final = re.compile(r"console-consumer-\d+")
 """The group that kafka-console-consumer.sh generates for a single run, in which it deliberately does not commit."""
+_MAY_BE_BLOCKED: Final = translatable(
+    "Its handler may be blocked at offset {offset} of {partition}. Rule that out first, because auto-commit would skip the record."
+)
 REQUEST_LATE_MS: Final = 2_000
 """How much later than an event the captured request that caused it can be read."""
 EVENT_EARLY_MS: Final = 1.0
 """The tolerance for comparing event times with request times. Event times are rounded down to whole milliseconds, and a consumer can leave
 its group within a millisecond of its last request.
 """
+
+
+class _RecordPlace(NamedTuple):
+    partition: int
+    offset: int
 
 
 class _FirstFetch(NamedTuple):
@@ -106,7 +114,21 @@ class NeverCommits(ClientDiagnosis):
             else:
                 text = translatable("{client} fetched records from {topic} {span} ago, but group {group} has not committed since.")
             text = text.format(client=client, topic=sent.topic, group=group, span=seconds(waited_ms))
-            self.report(client, text, subject=group, group=group, topic=sent.topic, proof=[sent.request])
+            record = (-1, -1)
+            if not has_ended and reading is not None and (first := self._blocked_place(client, reading)) is not None:
+                record = first
+                text = joined((text, _MAY_BE_BLOCKED.format(partition=f"{sent.topic}-{first.partition}", offset=first.offset)), " ")
+            self.report(client, text, subject=group, group=group, topic=sent.topic, proof=[sent.request], record=record)
+
+    def _blocked_place(self, client: Client, reading: Reading) -> _RecordPlace | None:
+        """Return the first record that a consumer received, unless something shows that its handler has returned since."""
+        fetches_show_work = self.cluster.library(client) in FETCH_WHEN_POLLED
+        received = [(progress, progress.received.start) for progress in reading.partitions.values() if progress.received is not None]
+        if not received:
+            return None
+        progress, start = min(received, key=lambda pair: pair[1].at_ms)
+        has_polled_again = fetches_show_work and progress.is_fetched(self.cluster.now_ms)
+        return _RecordPlace(progress.partition, start.offset) if progress.may_be_at_first_record and not has_polled_again else None
 
     def _has_left(self, client: Client, group: str, instance: Instance) -> bool:
         """Whether a client is no longer a member. The coordinator's event can arrive before the member's last requests have been read."""

@@ -48,15 +48,18 @@ class NoProgress(RecordDiagnosis):
         reading = stoppage.reading
         suspect = stoppage.suspect
         progress = suspect.progress
+        offset = progress.first_offset if progress.may_be_at_first_record and not reading.is_shared else progress.done_offset
         if suspect.is_adjacent:
             observation = translatable("{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,} there.")
         elif consumer.pace.topics[reading.topic].is_commit:
             observation = translatable("{client} has committed no new offset for {partition} in {span}, and has a lag of {lag:,} there.")
+        elif not progress.known_lag:
+            observation = translatable("{client} has stopped fetching {partition}, and has not committed the records that it received.")
         else:
             observation = translatable("{client} has fetched no new records from {partition} in {span}, and has a lag of {lag:,} there.")
         observation = observation.format(
             client=client_key(progress.client),
-            offset=progress.done_offset,
+            offset=offset,
             partition=partition_name(reading, progress),
             span=format_duration(stoppage.stalled_ms(self.cluster.now_ms), is_growing=True),
             lag=progress.known_lag,
@@ -67,13 +70,14 @@ class NoProgress(RecordDiagnosis):
         elif progress.is_off_by_one:
             advice = COMMIT_NEXT_OFFSET
         text = joined((observation, suspect.description or _candidates(consumer, stoppage), stoppage.doubt), " ")
-        self.report_at(reading, suspect, text, advice, is_warning=stoppage.is_certain_hang, offset=progress.done_offset)
+        self.report_at(reading, suspect, text, advice, is_warning=stoppage.is_certain_hang, offset=offset)
 
 
 def _candidates(consumer: Consumer, stoppage: Stoppage) -> str:
     """Say among which records the handler is, if none of them stands out."""
     offsets = stoppage.suspect.progress.uncommitted
-    if not offsets or not consumer.pace.topics[stoppage.reading.topic].is_commit:
+    is_at_start = stoppage.suspect.progress.may_be_at_first_record and not stoppage.reading.is_shared
+    if not offsets or not (is_at_start or consumer.pace.topics[stoppage.reading.topic].is_commit):
         return ""
     others = sum(bool(progress.uncommitted) for progress in stoppage.partitions) - 1
     if others > 0:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import ClassVar, Final
 
-from kafkalab.analysis.applications.state import SETUP_APIS, GroupSession, Instance, Reading, TrackedClient
+from kafkalab.analysis.applications.state import SETUP_APIS, GroupSession, Instance, Reading, TrackedClient, Verdict
 from kafkalab.analysis.findings.bursts import Bursts
 from kafkalab.analysis.findings.diagnosis import listed, seconds
 from kafkalab.analysis.findings.kind_groups import GROUP_FAILURES, REJECTIONS
@@ -19,7 +19,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import is_changelog
-from kafkalab.engine.telemetry.levels import ConnectionKey
+from kafkalab.engine.telemetry.levels import ConnectionKey, GroupOffsetKey
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 
 _FETCHES: Final = apis_with(ApiRole.READ)
@@ -135,6 +135,22 @@ class NeverFetched(_RunDiagnosis):
                 self._resolve_all(instance)
             elif instance.requested_group and not self._is_fetching(instance):
                 self._examine(instance, instance.requested_group)
+
+    def causes(self) -> Iterator[tuple[str, Verdict]]:
+        """Mark a running member that was assigned a partition with unread records."""
+        for finding in self.findings.values():
+            application = self.cluster.applications.by_name.get(finding.application)
+            if finding.last_ms < self.cluster.now_ms or application is None or not application.is_running:
+                continue
+            assigned = sorted(application.assignments.get(finding.group, ()))
+            if unread := [f"{topic}-{number}" for topic, number in assigned if self._has_unread_records(finding.group, topic, number)]:
+                reason = translatable("It has not fetched from {partition} since it was assigned. It may be blocked, or may not poll.")
+                yield application.name, Verdict("stuck", reason.format(partition=unread[0]), is_certain=False, group=finding.group)
+
+    def _has_unread_records(self, group: str, topic: str, partition: int) -> bool:
+        replica = self.cluster.leader_replica(topic, partition)
+        committed = self.cluster.view.get(GroupOffsetKey(group, topic, partition))
+        return replica is not None and max(replica.log_start_offset, 0 if committed is None else committed.offset) < replica.high_watermark
 
     def _is_fetching(self, instance: Instance) -> bool:
         """Whether telemetry shows that the application instance is fetching records.
