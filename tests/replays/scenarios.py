@@ -16,9 +16,9 @@ from tests.replays.recorder import Recorder, following
 from tests.replays.run_file import Fault
 
 MANUAL: Final = "manual-commits"
-QUIET_S: Final = 40.0
+QUIET_S: Final = 50.0
 """How long no further order arrives for a service that hangs at its first one."""
-WATCHED_S: Final = 70.0
+WATCHED_S: Final = 60.0
 """How long the bugs are watched. A crashed member stays in its group for 45 s."""
 LIMIT_S: Final = 240.0
 

@@ -13,8 +13,8 @@ from tests.conformance.status.run import Sample
 from tests.replays.replay import PolledSample, replay_local, replay_polled
 from tests.replays.run_file import Fault, RecordedRun, Subject
 
-UNNOTICED_S: Final = 15.0
-"""How long after work has stopped a certain ``ok`` is still not false. The brokers see nothing until a few commits have been missed."""
+UNNOTICED_S: Final = 20.0
+"""How long after work has stopped a certain ``ok`` is still not false: three missed auto-commits, and one interval to notice them."""
 HALTS: Final = ("stuck", "stopped", "exited", "waiting")
 _NAMED_OFFSET: Final = re.compile(r"\b[Tt]he record at offset (\d+)")
 
@@ -25,7 +25,7 @@ class Statement(NamedTuple):
     at_s: float
     is_certain: bool
     is_found: bool
-    """Whether it names the service's fault."""
+    """Whether its status is that of the service's fault, or it is in doubt and a finding names the record of the fault."""
     is_alarm: bool
     """Whether it suggests a fault that the service does not have, without claiming it."""
     falsehood: str
@@ -71,6 +71,9 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
         codes = general.get(sample.at_s, [])
         if subject.mode == "never-commits":
             codes = [code for code in codes if code != "hint never-commits"]
+        if subject.mode == "blocked":
+            # Records behind an open transaction cannot be read, so they are not lag.
+            codes = [code for code in codes if code != "no lag"]
         fault = _active(subject.fault, sample.at_s)
         is_doubted_problem = not sample.is_certain and sample.status not in ("ok", "waiting", "exited")
         if fault is None:
@@ -79,7 +82,9 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
         else:
             is_alarm = is_doubted_problem and sample.status != fault.status
             false = [*_about_fault(subject, fault, sample), *(code for code in codes if not code.startswith(("hint", "warning", "status")))]
-        is_found = fault is not None and sample.status == fault.status
+        records = {(finding.partition, finding.offset) for finding in sample.findings if not finding.is_over}
+        is_guessed = fault is not None and sample.status == "ok" and not sample.is_certain and (fault.partition, fault.offset) in records
+        is_found = is_guessed or (fault is not None and sample.status == fault.status)
         yield Statement(sample.at_s, sample.is_certain, is_found, is_alarm, next(iter(false), ""))
 
 

@@ -36,6 +36,7 @@ HABITS: Final[Mapping[str, Habits]] = {
     "like-faust": _FAUST,
     "quix-streams": Habits(),
     "like-quix": Habits(),
+    "manual-commits": Habits(true_hints=frozenset({"commits-each-record"})),
     "spark": _SPARK,
     "like-spark": _SPARK,
     "test-suite": _TOOL._replace(rereads_invoices=True, true_hints=_NEW_CLIENTS),
