@@ -29,6 +29,7 @@ from kafkalab.analysis.applications.state import (
 from kafkalab.analysis.fetch_groups import NO_GROUP
 from kafkalab.analysis.ledger.progress import MARKERS_MAX, Markers
 from kafkalab.analysis.ledger.spans import without
+from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.telemetry.ledger import PRODUCER_KINDS, LedgerLevel, ProducerCounts, is_lower_bound
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Given, GroupOffset, LogPlace, NodeReport, Rejection, WrittenRuns
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, GroupOffsetKey
@@ -86,7 +87,7 @@ class RecordCounter:
             for failure in failures:
                 if not failure.client_id.startswith(OWN_CLIENT_PREFIXES):
                     self._client_of(failure.application, failure.instance, failure.client_id, failure.at_ms).instance.reach("sent")
-            reads += (*report.group_offsets, *report.given)
+            reads += (*report.group_offsets, *report.given, *report.given_internal)
         for fact in sorted(reads, key=attrgetter("order_ms")):
             if fact.client_id.startswith(OWN_CLIENT_PREFIXES):
                 continue
@@ -164,12 +165,20 @@ class RecordCounter:
         reading = reading_of(source, (given.share_group,) if given.share_group else source.groups)
         reading.is_shared = bool(given.share_group)
         progress = _progress_in(reading, place, client)
-        if given.is_vague or (progress.polls.has_seen_transactions and not log.knows_markers_from(given.start_offset)):
+        is_internal = place.topic in INTERNAL_TOPICS and not given.share_group
+        # In an internal topic, the holes include the markers.
+        knows_markers = is_internal or log.knows_markers_from(given.start_offset)
+        if given.is_vague or (progress.polls.has_seen_transactions and not knows_markers):
             reading.is_exact = False
         if records:
             client.instance.reach("fetched")
             note_work(client.instance, "fetch", place, given.connection[0], (given.at_ms, given.last_ms), self._faults)
-            _take_records(progress, client, client.session_at(reading.group, given.at_ms), given, ranges[-1][1])
+            session = client.session_at(reading.group, given.at_ms)
+            # A monitor rereads an internal topic on purpose and need not commit it, so its records are only counted.
+            if not is_internal:
+                _take_records(progress, client, session, given, ranges[-1][1])
+            progress.client = client
+            progress.session = session
         progress.position = given.end_offset
 
 
@@ -191,8 +200,6 @@ def _take_records(progress: Progress, client: TrackedClient, session: GroupSessi
         seek_ms = before.seek_ms if given.start_offset == progress.position else given.at_ms
     start = _start(progress, client, session, given)
     progress.received = Received(start, given.last_start_offset, records_end, given.last_ms, is_repeat, seek_ms)
-    progress.client = client
-    progress.session = session
 
 
 def _start(progress: Progress, client: TrackedClient, session: GroupSession | None, given: Given) -> Start:

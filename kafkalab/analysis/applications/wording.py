@@ -12,6 +12,7 @@ from kafkalab.analysis.applications.failures import failure_parts, refetch_parts
 from kafkalab.analysis.applications.progress import Role
 from kafkalab.analysis.applications.state import SETUP_APIS, Application, GroupSession, Instance, Progress, Reading, WaitedFor, Work
 from kafkalab.engine.common.acknowledgements import AcknowledgeType
+from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.applications import TopicWrites
@@ -209,6 +210,8 @@ def _progress(reading: Reading, progress: Progress) -> Iterator[str]:
         yield translatable("{fetched} in the latest session").format(fetched=_fetched_range(progress))
     elif progress.received is not None:
         yield _fetched_range(progress)
+    elif reading.topic in INTERNAL_TOPICS and progress.position:
+        yield translatable("fetched up to offset {offset}").format(offset=progress.position - 1)
     elif progress.next_offset is not None:
         yield translatable("fetched no records at offset {offset}").format(offset=progress.next_offset)
     elif not progress.has_unreported_fetch:

@@ -494,7 +494,12 @@ class LedgerAccount:
             log, start, aborted = partition.log, item.fetch_offset, result["aborted_transactions"]
             try:
                 end = log.end_of_read(start, records)  # type: ignore[arg-type]
-                holes = draft.hole_finder.find(log, start, end, aborted or ()) if aborted or start < (log.first_dirty_offset or 0) else ()
+                holes: Sequence[tuple[int, int]] | None = ()
+                if item.key[0] in INTERNAL_TOPICS:
+                    # An internal topic's transaction markers are not reported when they are written, because it rarely has a reader.
+                    holes = draft.internal_hole_finder.find(log, start, end, aborted or ())
+                elif aborted or start < (log.first_dirty_offset or 0):
+                    holes = draft.hole_finder.find(log, start, end, aborted or ())
             except (ApiError, OSError):
                 continue  # Ignore the error here. The next read will hit the same error and report it.
             self._fetches.append(
@@ -546,10 +551,10 @@ class LedgerAccount:
 
     def _report_run(self, partition: HostedPartition, run: _ReadRun) -> None:
         client_id, wall_offset_ms = self._connection.client_id, self._draft.wall_offset_ms()
-        if partition.topic_partition.topic not in INTERNAL_TOPICS:
-            facts = (place_of(partition), client_id, run.leader_epoch, run.start, run.end, run.last_start)
-            times = (run.at_ms + wall_offset_ms, run.last_ms + wall_offset_ms)
-            self._draft.given.append(Given(run.at_ms, self._id, *facts, *times, run.holes, run.is_vague, **self._identity._asdict()))
+        facts = (place_of(partition), client_id, run.leader_epoch, run.start, run.end, run.last_start)
+        times = (run.at_ms + wall_offset_ms, run.last_ms + wall_offset_ms)
+        given = self._draft.given_internal if partition.topic_partition.topic in INTERNAL_TOPICS else self._draft.given
+        given.append(Given(run.at_ms, self._id, *facts, *times, run.holes, run.is_vague, **self._identity._asdict()))
 
     def _record_acquired(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
         """Track the records that a share consumer acquired.

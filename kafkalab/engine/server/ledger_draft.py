@@ -49,6 +49,7 @@ class ReportDraft:
         self.written: list[WrittenRuns] = []
         self.rejections: list[Rejection] = []
         self.given: list[Given] = []
+        self.given_internal: list[Given] = []
         self.started: list[Given] = []
         self.stopped: list[tuple[ConnectionId, bool]] = []
         self.last_acquired: dict[tuple[str, LogPlace], int] = {}
@@ -56,6 +57,8 @@ class ReportDraft:
         redelivery.
         """
         self.hole_finder = HoleFinder()
+        self.internal_hole_finder = HoleFinder()
+        """Has its own budget, so that a reader of an internal topic cannot make the ledger's counts inexact."""
         self.group_offsets: dict[object, GroupOffset] = {}
         """Only the last commit for each group and partition is reported."""
         self.left: list[tuple[ConnectionId, float]] = []

@@ -67,6 +67,7 @@ class LedgerReporter(ReportDraft):
         self.written = [corrected(fact) for fact in self.written]
         self.rejections = [corrected(fact) for fact in self.rejections]
         self.given = [corrected(fact) for fact in self.given]
+        self.given_internal = [corrected(fact) for fact in self.given_internal]
         self.started = [corrected(fact) for fact in self.started]
         self._attempts = [corrected(fact) for fact in self._attempts]
         self.group_offsets = {key: corrected(fact) for key, fact in self.group_offsets.items()}
@@ -130,7 +131,7 @@ class LedgerReporter(ReportDraft):
                 self._mark_changed(account)
         facts = (self._leaders, self.written, self._attempts, self._markers, self.given, list(self.group_offsets.values()))
         report = NodeReport(self.node_id, now_ms, *facts, self.left, self._deleted_topics, self.deleted_groups, rejections=self.rejections)
-        report = report._replace(started=self.started, stopped=self.stopped)
+        report = report._replace(started=self.started, stopped=self.stopped, given_internal=self.given_internal)
         if any(report[2:]):
             self._sink.tally(report)
             self._begin_report()

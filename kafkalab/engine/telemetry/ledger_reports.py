@@ -185,3 +185,5 @@ class NodeReport(NamedTuple):
     """An empty range for each partition that a connection has started to fetch from, whether or not it has received records."""
     stopped: Sequence[tuple[ConnectionId, bool]] = ()
     """The connections that have stopped fetching, and whether each is closed."""
+    given_internal: Sequence[Given] = ()
+    """The clients' fetches from internal topics. They count for the applications, but the ledger does not follow these topics."""
