@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from itertools import groupby
 from operator import attrgetter
@@ -123,10 +123,20 @@ class GroupLedger:
 
 
 class ApplicationLedgers(dict[str, ProducerLedger]):
-    """The counts of each application. A lookup accepts any name that a rule does, and adds up the applications that the name selects."""
+    """The counts of each application. A lookup accepts any name that a rule does, and adds up the applications that the name selects.
+
+    :param aliases: the applications that a name selects if no application has that name.
+    """
+
+    def __init__(self, ledgers: Mapping[str, ProducerLedger], aliases: Mapping[str, Collection[str]] | None = None) -> None:
+        super().__init__(ledgers)
+        self._aliases = {alias: own for alias, names in (aliases or {}).items() if (own := ledgers.keys() & names)}
+
+    def _selected(self, name: str) -> set[str]:
+        return applications_named(name, self) or self._aliases.get(name, set())
 
     def __getitem__(self, name: str) -> ProducerLedger:
-        selected = applications_named(name, self)
+        selected = self._selected(name)
         ledgers = [ledger for application, ledger in self.items() if application in selected]
         if not ledgers:
             raise KeyError(name)
@@ -135,15 +145,15 @@ class ApplicationLedgers(dict[str, ProducerLedger]):
         return ProducerLedger(**{kind: _total([getattr(ledger, kind) for ledger in ledgers]) for kind in WRITE_COUNTS})
 
     def __contains__(self, name: object) -> bool:
-        return isinstance(name, str) and bool(applications_named(name, self))
+        return isinstance(name, str) and bool(self._selected(name))
 
     def get(self, name: str, default: Any = None) -> Any:
         return self[name] if name in self else default  # noqa: SIM401
 
     def lookups(self) -> dict[str, ProducerLedger]:
-        """Return the result of looking up each application's name and plain name. JSON needs them as keys."""
+        """Return the result of looking up each application's name, plain name and aliases. JSON needs them as keys."""
         plain_names = dict.fromkeys(plain_name(name) for name in self if plain_name(name) != name)
-        return dict(self.items()) | {name: self[name] for name in plain_names}
+        return dict(self.items()) | {name: self[name] for name in (*plain_names, *self._aliases)}
 
 
 def _total(counts: Sequence[LedgerCount]) -> LedgerCount:

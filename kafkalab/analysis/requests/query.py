@@ -53,7 +53,7 @@ STATES: Final[dict[str, Test]] = {
 }
 """The predicate for each value of the ``is:`` filter key."""
 _NAMES: Final[dict[str, Callable[[Row], tuple[str, ...]]]] = {
-    "app": lambda row: names_of(row.application),
+    "app": lambda row: names_of(row.application) + row.connection.aliases,
     "client": lambda row: (row.origin.connection.client_id,),
     "topic": operator.attrgetter("topics"),
     "znode": operator.attrgetter("paths"),

@@ -54,6 +54,7 @@ class CapturedConnection(NamedTuple):
     framework: str = ""  # set only if the process itself shows it; Libraries also uses other evidence
     known_by: KnownBy | None = None  # this and later fields are not stored in recordings
     traits: tuple[Trait, ...] = ()
+    aliases: tuple[str, ...] = ()
 
 
 class Rare(NamedTuple):

@@ -470,6 +470,7 @@ class Tap:
             framework=info.framework,
             known_by=info.identity.known_by,
             traits=info.identity.traits,
+            aliases=info.identity.aliases,
         )
 
 

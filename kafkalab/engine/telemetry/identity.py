@@ -50,7 +50,7 @@ KnownBy = Literal["process", "container", "address", "client-id"]
 """How a client is told from other clients.
 
 - ``process``: KafkaLab has found its process.
-- ``container``: it has an address of its own on a container network, or a relay has named its container.
+- ``container``: it has its own address on a container network or in a namespace on this machine, or a relay has named its container.
 - ``address``: it connects from another machine or through a gateway, where other programs may have the same address.
 - ``client-id``: it connects from this machine, but through a proxy or from a process that KafkaLab has not found.
 """
@@ -80,6 +80,13 @@ class ClientIdentity(NamedTuple):
     alias: str = ""
     """The client's other name, if its container or service gives it a different name than its client id or process. Rules accept both."""
     traits: tuple[Trait, ...] = ()
+    container_alias: str = ""
+    """The name that the client's container would have if its program were unknown, such as ``producer@172.18.0.5``."""
+
+    @property
+    def aliases(self) -> tuple[str, ...]:
+        """The other names that select the client."""
+        return tuple(filter(None, (self.alias, self.container_alias)))
 
     @property
     def source(self) -> ClientSource:

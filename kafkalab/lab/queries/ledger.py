@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.queries.findings import ClientFindings
@@ -40,6 +42,8 @@ class LedgerAccess(ClientFindings):
 
         :raises HostError: if there is no such topic.
         """
+        from kafkalab.analysis.ledger.statement import ApplicationLedgers
+
         if not isinstance(topic, str):
             raise HostError(translatable("Topic {topic} does not exist.").format(topic=repr(topic)))
         self.flush_telemetry()
@@ -48,7 +52,7 @@ class LedgerAccess(ClientFindings):
         # from the active controller and the cluster may have none.
         if not (counts.producers or counts.groups or self._ledger.knows(topic)):
             raise HostError(translatable("Topic {topic} does not exist.").format(topic=repr(topic)))
-        return counts
+        return replace(counts, applications=ApplicationLedgers(counts.by_application, container_aliases(self._names_dir)))
 
     @query()
     def why(self, entry: LedgerEntry) -> Chain:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.common.texts import counted, translatable
 from kafkalab.engine.protocol.names import UnknownName, api_named
+from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.telemetry.identity import part_name
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RequestRing, RingUpdate
 from kafkalab.lab.arguments import check_types
@@ -37,6 +38,7 @@ class CapturedRequests:
     _ring: RequestRing
     _supervisor: NodeSupervisor
     _findings: FindingsWatch
+    _names_dir: Path | None
 
     @query(read_only=False)
     def capture(self, size_mb: float = CAPTURE_MB, *, nodes: bool = False) -> None:
@@ -107,7 +109,7 @@ class CapturedRequests:
 
     def _applications_named(self, name: str, others: Iterable[str] = ()) -> set[str]:
         """Resolve an application's name, short name or label among the tracked applications and ``others``."""
-        return summaries_named(name, self._findings.summaries, others)
+        return summaries_named(name, self._findings.summaries, others, container_aliases(self._names_dir).get(name, ()))
 
     def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None, *, overwrite: bool = False) -> int:
         """Export captured requests to a JSON Lines (``.jsonl``) or Wireshark (``.pcapng``) file, and return the number of rows written. By

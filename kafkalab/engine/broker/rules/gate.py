@@ -185,7 +185,7 @@ class RuleGate:
         }
 
     def _is_target(self, name: str | None, identity: ClientIdentity) -> bool:
-        if name is None or (identity.alias and name == identity.alias):
+        if name is None or name in identity.aliases:
             return True
         return is_named(name, identity.application, self._applications)
 

@@ -9,9 +9,9 @@ from enum import Enum, auto
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from kafkalab.engine.server.applications.programs import NameClaims
+from kafkalab.engine.server.applications.programs import ContainedProcess, NameClaims
 from kafkalab.engine.server.applications.sockets import ClientSocket
-from kafkalab.engine.telemetry.identity import ClientIdentity
+from kafkalab.engine.telemetry.identity import UNIDENTIFIED, ClientIdentity
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.applications.owners import ProcessDescriber
@@ -24,6 +24,8 @@ KNOWN_PIDS_MAX: Final = 16
 class FoundProcess(NamedTuple):
     identity: ClientIdentity
     framework: str = ""
+    contained: ContainedProcess | None = None
+    """Set instead of the other fields if the process is in another network namespace."""
 
 
 class Miss(Enum):
@@ -92,7 +94,8 @@ class ProcessFinder:
                     self._is_running = False
                     return
             try:
-                found = self._identify({lookup for lookup, _ in batch})
+                found = self._identify({lookup for lookup, _ in batch if lookup.client.is_local})
+                found |= _find_contained({lookup for lookup, _ in batch if not lookup.client.is_local})
             except Exception:
                 log.exception("could not look up the processes of %d connections", len(batch))
                 found = {}
@@ -118,6 +121,16 @@ class ProcessFinder:
                 name = program.name if lookup.names_dir is None else NameClaims(lookup.names_dir).name_of(program)
                 found[lookup] = FoundProcess(ClientIdentity(name, str(pid), "process"), description.framework)
         return found
+
+
+def _find_contained(lookups: Collection[_Lookup]) -> dict[_Lookup, FoundProcess | Miss]:
+    from kafkalab.engine.server.applications.container_processes import find_contained
+
+    processes = find_contained({lookup.client: lookup.forwarded_port or lookup.client.server_port for lookup in lookups})
+    return {
+        lookup: FoundProcess(UNIDENTIFIED, contained=processes[lookup.client]) if lookup.client in processes else Miss.NOT_FOUND
+        for lookup in lookups
+    }
 
 
 PROCESS_FINDER: Final = ProcessFinder()

@@ -10,14 +10,13 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Collection
 from contextlib import suppress
-from ipaddress import IPv4Address
 from pathlib import Path
 from typing import Final, Protocol
 
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.server.applications.container_names import NewClient, container_name
+from kafkalab.engine.server.applications.container_names import NewClient, claim_container
 from kafkalab.engine.server.applications.container_networks import is_container
 from kafkalab.engine.server.applications.finder import FoundProcess, Miss, ProcessFinder
 from kafkalab.engine.server.applications.sockets import ClientSocket
@@ -105,6 +104,7 @@ class Identification:
         self._timer: asyncio.TimerHandle | None = None
         self._retry_delays_s = iter(RETRY_DELAYS_S)
         self._is_overdue = False
+        self._is_searching = False
         self._instance = LOCAL_INSTANCE if client is None or client.is_local else str(client.host)
         """The instance while the process is unknown."""
         self._release: Callable[[], None] | None = None
@@ -139,8 +139,9 @@ class Identification:
         :param release: called when the client no longer has to wait.
         """
         finder, self._finder = self._finder, None
-        if finder is None or self._is_own or self._client is None or not self._client.is_local:
+        if finder is None or self._is_own or self._client is None or not (self._client.is_local or self._client.may_be_contained):
             return False
+        self._is_searching = True
         self._release = release
         self._timer = self._loop.call_later(HOLD_S, self._become_overdue, self._client)
         self._ask(finder, self._client)
@@ -161,23 +162,29 @@ class Identification:
         finder.find(client, self._names_dir, pass_to_loop, forwarded_port=client.forwarded_port(self._advertised))
 
     def _become_overdue(self, client: ClientSocket) -> None:
-        self._timer = self._loop.call_later(POSTPONE_S - HOLD_S, self._set_instance, UNRESOLVED_INSTANCE)
+        self._timer = self._loop.call_later(POSTPONE_S - HOLD_S, self._give_up_waiting)
         # The port makes the instance unique, so that what is recorded from now on can be corrected.
         self._is_overdue, self._instance = True, f"{UNRESOLVED_INSTANCE}:{client.port}"
         self._listener.overdue(self._instance)
         self._stop_holding()
 
+    def _give_up_waiting(self) -> None:
+        self._is_searching = False
+        self._set_instance(UNRESOLVED_INSTANCE)
+
     def _end_lookup(self, result: FoundProcess | Miss) -> None:
         assert self._timer is not None
         self._timer.cancel()
+        self._is_searching = False
         self._process = result if isinstance(result, FoundProcess) else None
         # A closed socket has no owner, so it does not show that the process is hidden.
         is_hidden = result is Miss.NOT_FOUND and self._listener.is_connected
         self._set_instance(LOCAL_INSTANCE if is_hidden else UNRESOLVED_INSTANCE)
         self._stop_holding()
 
-    def _set_instance(self, instance: str) -> None:
-        before, self._instance = self._instance, instance
+    def _set_instance(self, local_instance: str) -> None:
+        before = self._instance
+        self._instance = local_instance if self._client is None or self._client.is_local else str(self._client.host)
         if self._is_overdue:
             self._listener.update(before, self)
 
@@ -198,19 +205,29 @@ class Identification:
             return ClientIdentity(declared.application or client_id[:NAME_LENGTH_MAX], instance, known_by, traits=declared.traits)
         if self._origin is not None:
             return self._relayed_identity(self._origin, client_id)
+        if self._client is not None and not self._client.is_local:
+            return self._remote_identity(self._client, client_id)
         if self._process is not None:
             return self._local_identity(self._process.identity, client_id)
-        if self._client is None or self._client.is_local:
-            return ClientIdentity(fallback_name(client_id or self._software_name), instance, known_by)
-        name = remote_name(client_id, instance, self._software_name)
-        if not self._examines_machine or not is_container(self._client.host):
-            return ClientIdentity(name, instance, known_by)
+        return ClientIdentity(fallback_name(client_id or self._software_name), instance, known_by)
+
+    def _remote_identity(self, socket: ClientSocket, client_id: str) -> ClientIdentity:
+        instance = self._instance
+        host = str(socket.host)
+        name = remote_name(client_id, host, self._software_name)
+        process = None if self._process is None else self._process.contained
+        is_on_container_network = self._examines_machine and is_container(socket.host)
+        # A name that was claimed during the search would last, although the search may find a better one.
+        if self._is_searching or (process is None and not is_on_container_network):
+            return ClientIdentity(name, instance, "address")
         # A Connect worker holds several applications. A connection that has sent nothing has no name to give to its container.
         if self._names_dir is None or framework_name(client_id) or not (client_id or self._software_name):
             return ClientIdentity(name, instance, "container")
-        client = NewClient(name, not is_default_client_id(client_id), self._client.port)
-        shared = container_name(self._names_dir, IPv4Address(self._client.host), client)
-        return ClientIdentity(shared, instance, "container", "" if shared == name else name)
+        client = NewClient(name, not is_default_client_id(client_id), host, socket.port, process, is_on_container_network)
+        claim = claim_container(self._names_dir, client)
+        alias = "" if claim.name == name else name
+        container_alias = claim.first_name if claim.program_name and is_on_container_network else ""
+        return ClientIdentity(claim.name, instance, "container", alias, container_alias=container_alias)
 
     def _relayed_identity(self, origin: Origin, client_id: str) -> ClientIdentity:
         if not origin.application:

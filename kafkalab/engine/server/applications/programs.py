@@ -17,6 +17,7 @@ from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, NameParts, is_ge
 DIRECTORIES_MAX: Final = 2
 """How many directories may be added to a name. If that is not enough, programs are numbered."""
 NUMBER_MAX: Final = 30
+_DIGEST_LENGTH: Final = 24
 
 
 class Program(NamedTuple):
@@ -47,6 +48,13 @@ class Program(NamedTuple):
         name = str(NameParts(self.runtime, tuple(self.path[start:]), self.tool))[: NAME_LENGTH_MAX - len(number)] + number
         # Replace any bytes in a file name that are not valid UTF-8, because telemetry recordings cannot store them.
         return name.encode(errors="replace").decode()
+
+
+class ContainedProcess(NamedTuple):
+    """A process in another network namespace. Its program's path may be in another file system."""
+
+    pid: int
+    program: Program
 
 
 class NameClaims:
@@ -80,7 +88,7 @@ class NameClaims:
     def release(self, *, keep: Collection[str]) -> None:
         """Free all names except those in ``keep``."""
         with suppress(OSError):
-            for file in set(self._directory.iterdir()) - set(map(self._file, keep)):
+            for file in set(self._directory.glob("?" * _DIGEST_LENGTH)) - set(map(self._file, keep)):
                 file.unlink()
 
     def _owner_of(self, name: str) -> bytes:
@@ -94,4 +102,4 @@ class NameClaims:
 
 
 def _digest(text: str) -> bytes:
-    return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:24].encode()
+    return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:_DIGEST_LENGTH].encode()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from functools import lru_cache
 from ipaddress import IPv4Address, IPv6Address, ip_address
 from typing import Any, NamedTuple, Self
@@ -24,6 +25,11 @@ def parse_host(host: str) -> IPv4Address | IPv6Address:
     if address.packed.startswith(bytes(12)) and not (address.is_loopback or address.is_unspecified):
         return IPv4Address(address.packed[12:])
     return address.ipv4_mapped or address
+
+
+def table_address(host: IPv4Address | IPv6Address, port: int) -> str:
+    """Spell an IPv4 address as Linux does in ``/proc/net/tcp``."""
+    return f"{int.from_bytes(host.packed, sys.byteorder):08X}:{port:04X}"
 
 
 class ClientSocket(NamedTuple):
@@ -60,3 +66,8 @@ class ClientSocket(NamedTuple):
     def is_local(self) -> bool:
         """Whether the client runs on this machine."""
         return self.host.is_loopback or self.host == self.server_host
+
+    @property
+    def may_be_contained(self) -> bool:
+        """Whether the client may run in another network namespace on this machine, as a container does."""
+        return sys.platform == "linux" and not self.is_local and self.host.version == 4 and not self.host.is_global

@@ -104,15 +104,17 @@ def identification_of(client_id: str, software: str, host: str, party: int, mach
         ("broker-2-fetcher-0", "", "127.0.0.1", 2, "broker-2-fetcher-0"),
         ("kafkalab-host", "", "127.0.0.1", CLIENTS, "kafkalab-host"),
         ("producer-2", "kafkalab.confluent-kafka-python", "127.0.0.1", CLIENTS, "producer-2"),
-        ("rdkafka", "librdkafka", "192.0.2.5", CLIENTS, "rdkafka@192.0.2.5"),
-        ("", "kgo", "192.0.2.5", CLIENTS, "kgo@192.0.2.5"),
-        ("checkout", "kgo", "192.0.2.5", CLIENTS, "checkout"),
     ],
 )
-def test_nodes_and_built_in_or_remote_clients_are_not_looked_up(client_id: str, software: str, host: str, party: int, name: str) -> None:
+def test_nodes_and_built_in_clients_are_not_looked_up(client_id: str, software: str, host: str, party: int, name: str) -> None:
     identification = identification_of(client_id, software, host, party, Mock())
     assert not identification.look_up(Mock())
     assert identification.identity().source == (name, host)
+
+
+@pytest.mark.parametrize(("client_id", "name"), [("rdkafka", "rdkafka@192.0.2.5"), ("", "kgo@192.0.2.5"), ("checkout", "checkout")])
+def test_a_client_on_another_machine_is_named_after_its_client_id(client_id: str, name: str) -> None:
+    assert identification_of(client_id, "kgo", "192.0.2.5", CLIENTS, Mock()).identity().source == (name, "192.0.2.5")
 
 
 @pytest.mark.parametrize(("host", "known_by"), [("127.0.0.1", "client-id"), ("192.0.2.5", "address")])
