@@ -6,9 +6,9 @@ import math
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum
-from typing import Final, Literal, NamedTuple
+from typing import Final, NamedTuple, get_args
 
-from kafkalab.analysis.findings.kind_groups import MEMBER_FAILURES, REJECTIONS
+from kafkalab.analysis.findings.explanations import EXITS, EXPLANATIONS, State, explains
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import summary_name
@@ -26,27 +26,11 @@ class Rank(IntEnum):
     """It works, but could be better."""
 
 
-State = Literal["failing", "stuck", "stopped", "falling-behind", "unproven", "crashed", "vanished"]
-"""A status that is a problem. ``crashed`` and ``vanished`` are the two unclean forms of ``exited``: with a sign of an error, and without
-leaving the group. ``unproven`` is an uncertain ``ok`` while records wait.
-"""
-
 DEAD_LETTERED: Final = "dead-lettered"
-_REJECTIONS: Final = (*REJECTIONS, "rejected-schema", "missing-source-topic", "not-copartitioned")
-_GROUP_FAILURES: Final = (*MEMBER_FAILURES, "different-subscriptions", "rebalance-loop")
-_BAD_RECORDS: Final = ("same-offset", "same-records-each-start", "crash-skips-record", "quits-after-batch")
-_HALTS: Final = (*_BAD_RECORDS, *_REJECTIONS, *_GROUP_FAILURES, "stopped-consuming", "no-progress")
 CAUSES: Final[Mapping[State, Sequence[str]]] = {
-    "failing": _REJECTIONS,
-    "stuck": (*_HALTS, "locks-expire"),
-    "stopped": _HALTS,
-    "falling-behind": ("throttled", "slow-fetch", *_GROUP_FAILURES, "falling-behind"),
-    "unproven": (),
-    "crashed": (*_HALTS, "lag-at-exit", "never-left"),
-    "vanished": (*_HALTS, "lag-at-exit", "never-left"),
+    state: [kind for kind, explained in EXPLANATIONS.items() if state in explained.states] for state in get_args(State)
 }
 """The kinds of finding that can explain each state, the most specific first."""
-_SAME_CAUSE: Final = {"keys-not-copartitioned": "key-in-two-partitions"}
 _CLEAN_EXITS: Final = (0, 130, 143)
 """Success, and the exit statuses after Ctrl+C and SIGTERM."""
 
@@ -63,7 +47,7 @@ class Problem(NamedTuple):
 
     @property
     def is_exit(self) -> bool:
-        return self.state in ("crashed", "vanished")
+        return self.state in EXITS
 
     @property
     def key(self) -> tuple[str, str]:
@@ -121,13 +105,12 @@ def _problems_of(name: str, summary: ApplicationSummary | None, findings: Sequen
             by_cause[_cause_of(finding)].append(finding)
     for related in by_cause.values():
         related.sort(key=lambda finding: (not finding.is_warning, finding.first_ms))
-        # Dead letters are only a hint in the API, because tests provoke them on purpose.
-        is_warning = related[0].is_warning or related[0].kind == DEAD_LETTERED
+        is_warning = related[0].is_warning or explains(related[0].kind).is_provoked
         yield Problem(Rank.WARNING if is_warning else Rank.ADVICE, name, findings=tuple(related))
 
 
 def _cause_of(finding: Finding) -> str:
-    return _SAME_CAUSE.get(finding.kind, finding.kind)
+    return explains(finding.kind).joins or finding.kind
 
 
 def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State | None:
@@ -141,7 +124,7 @@ def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State
     exit_status = last_exit_status(summary)
     if exit_status is not None:
         return None if exit_status in _CLEAN_EXITS else "crashed"
-    if any(finding.is_warning and finding.kind in _BAD_RECORDS for finding in findings):
+    if any(finding.is_warning and explains(finding.kind).at_exit == "crash" for finding in findings):
         return "crashed"
     return "vanished" if summary.has_abandoned_group and summary.lag else None
 

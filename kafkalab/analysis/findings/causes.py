@@ -3,33 +3,32 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.findings.clients import Client
+from kafkalab.analysis.findings.explanations import explains
 from kafkalab.engine.telemetry.findings import Finding
 
 SYMPTOM_DELAY_MS: Final = 15_000
 """One problem can be treated as a symptom of another only if they occur at most this far apart."""
 
 
-def root_causes(findings: Iterable[Finding], symptoms: Mapping[str, Collection[str]]) -> list[Finding]:
-    """Drop problems that are only symptoms of another problem. Merge problems that differ only in an auto-generated client id.
-
-    :param symptoms: maps each kind of problem to its symptoms. A symptom is either another kind of problem or an error name.
-    """
+def root_causes(findings: Iterable[Finding]) -> list[Finding]:
+    """Drop problems that are only symptoms of another problem. Merge problems that differ only in an auto-generated client id."""
     by_client: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in findings:
         by_client[str(Client.of(finding))].append(finding)
     roots: list[Finding] = []
     for related in by_client.values():
-        causes = [finding for finding in related if symptoms[finding.kind]]
-        roots += _merged(finding for finding in related if not any(_explains(cause, finding, symptoms[cause.kind]) for cause in causes))
+        causes = [finding for finding in related if explains(finding.kind).symptoms]
+        roots += _merged(finding for finding in related if not any(_hides(cause, finding) for cause in causes))
     return roots
 
 
-def _explains(cause: Finding, finding: Finding, symptoms: Collection[str]) -> bool:
+def _hides(cause: Finding, finding: Finding) -> bool:
+    symptoms = explains(cause.kind).symptoms
     is_symptom = finding.error in symptoms or (finding.kind in symptoms and (cause.is_warning or not finding.is_warning))
     if not is_symptom or _differ(cause.group, finding.group) or _differ(cause.topic, finding.topic):
         return False

@@ -26,7 +26,10 @@ CAUSE_LASTS_MS: Final = 30_000
 
 
 class ClientDiagnosis:
-    """Detects one kind of problem. A subclass sets the class attributes and overrides the methods that it needs."""
+    """Detects one kind of problem. A subclass sets the class attributes and overrides the methods that it needs.
+
+    What a kind explains is declared in :mod:`~kafkalab.analysis.findings.explanations`.
+    """
 
     kind: ClassVar[str]
     lesson: ClassVar[str] = ""
@@ -46,14 +49,6 @@ class ClientDiagnosis:
     apis: ClassVar[Collection[int]] = ()
     """The API keys of the requests to pass to :meth:`on_request`. Include ``OPENED`` or ``CLOSED`` to receive connection events."""
     events: ClassVar[tuple[type[Event], ...]] = ()
-    explains: ClassVar[Collection[str]] = ()
-    """The finding kinds and Kafka error names that are symptoms of this problem. When this problem is reported, its symptoms are hidden for
-    the same client, group and topic.
-    """
-    explained_by: ClassVar[Collection[str]] = ()
-    """The kinds of finding that can be the root cause of this problem. Such a finding is shown instead of this one. This is the inverse of
-    ``explains``.
-    """
     includes_faulted_requests: ClassVar[bool] = False
     """Whether the diagnosis also receives requests that were affected by a fault rule."""
     skips_excused_requests: ClassVar[bool] = False

@@ -29,9 +29,6 @@ class Examiner:
 
     def __init__(self, kinds: Sequence[type[ClientDiagnosis]] = DIAGNOSES) -> None:
         self._kinds = kinds
-        self._symptoms = {
-            cause.kind: {*cause.explains, *(symptom.kind for symptom in kinds if cause.kind in symptom.explained_by)} for cause in kinds
-        }
         self._sampler = Sampler()
         self._cluster = ClusterMirror()
         self.applications = self._cluster.applications
@@ -109,7 +106,7 @@ class Examiner:
         :param kind: return only findings of this kind, including any that are normally hidden as symptoms of another finding.
         """
         found = (finding for diagnosis in self._diagnoses if kind in (None, diagnosis.kind) for finding in diagnosis.findings.values())
-        roots = root_causes(found, self._symptoms)
+        roots = root_causes(found)
         return sorted(roots, key=lambda finding: (finding.is_over, not finding.is_warning, -finding.first_ms))
 
     def cut_kinds(self) -> list[str]:

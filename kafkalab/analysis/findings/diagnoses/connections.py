@@ -80,7 +80,6 @@ class ReconnectStorm(ClientDiagnosis):
     kind = "reconnect-storm"
     lesson = "bootstrap"
     title = translatable("Excessive reconnects")
-    explains = ("rejected-connection",)
     advice = translatable(
         "Create one client and reuse it. If the client library is reconnecting by itself, fix the cause or increase {setting}."
     )
@@ -146,7 +145,6 @@ class LoginStorm(ClientDiagnosis):
     kind = "login-storm"
     lesson = "bootstrap"
     title = translatable("Excessive login attempts")
-    explains = ("rejected-connection", "reconnect-storm")
     advice = translatable("Fix the credentials in {setting}. Retrying with the same credentials will fail again.")
     setting = "sasl.jaas.config"
     apis = (ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE)
@@ -279,7 +277,6 @@ class FormerLeader(ClientDiagnosis):
     kind = "former-leader"
     lesson = "failover"
     title = translatable("Requests sent to a former leader")
-    explains = ("NOT_LEADER_OR_FOLLOWER",)
     advice = translatable("After this error, a client must refresh its metadata and switch to the new leader. Check {setting}.")
     setting = "metadata.max.age.ms"
     apis = (ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.LIST_OFFSETS)
@@ -321,7 +318,6 @@ class RemovedVersion(ClientDiagnosis):
     kind = "removed-version"
     lesson = "bootstrap"
     title = translatable("API version removed in Kafka 4")
-    explains = ("rejected-connection", "reconnect-storm")
     advice = translatable("Upgrade the client library. Kafka 4 only supports clients that use the Kafka 2.1 protocol or later.")
     apis = (CLOSED,)
     _REFUSAL: Final = re.compile(r"(\w+) version (\d+) is not supported")
@@ -351,7 +347,6 @@ class ThrottledClient(ClientDiagnosis):
     kind = "throttled"
     lesson = "full-buffer"
     title = translatable("Throttled by a quota")
-    explains = ("THROTTLING_QUOTA_EXCEEDED",)
     advice = translatable("Reduce the client's load, or increase its {setting} quota with kafka-configs.sh.")
     _QUOTAS: Final[Mapping[int, str]] = {
         ApiKey.PRODUCE: "producer_byte_rate",

@@ -85,7 +85,6 @@ class DeadLettered(_Forwarded):
     lesson = "offsets"
     title = translatable("Record sent to a dead-letter topic")
     advice = translatable("Fix the cause, then resend the dead letter to its original topic.")
-    explains = ("sent-to-retry-topic",)
     is_for_retries = False
 
 

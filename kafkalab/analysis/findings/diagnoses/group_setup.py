@@ -21,7 +21,6 @@ class SameInstanceId(ClientDiagnosis):
     kind = "same-instance-id"
     lesson = "rebalance"
     title = translatable("Duplicate instance id")
-    explains = ("FENCED_INSTANCE_ID", "UNRELEASED_INSTANCE_ID", "rebalance-loop")
     advice = translatable("Give each running consumer its own {setting}.")
     setting = "group.instance.id"
     apis = (*HEARTBEATS, ApiKey.JOIN_GROUP, ApiKey.SYNC_GROUP, ApiKey.OFFSET_COMMIT)
@@ -58,7 +57,6 @@ class DifferentSubscriptions(ClientDiagnosis):
     setting = "group.id"
     warns_after_ms = 10_000
     lasts_ms = 0
-    explains = ("never-fetched",)
 
     def causes(self) -> Iterator[tuple[str, Verdict]]:
         """Mark the subscribers of a topic that none of them was assigned. KafkaJS assigns only the topics of the group's leader."""
@@ -114,7 +112,6 @@ class GroupIdReused(ClientDiagnosis):
     advice = translatable("If each application needs all records, give each application its own {setting}.")
     setting = "group.id"
     severity = "hint"
-    explained_by = ("different-subscriptions", "no-partitions")
 
     def review(self) -> None:
         for name, group in self.cluster.groups.items():

@@ -93,8 +93,6 @@ class OrderingAtRisk(ClientDiagnosis):
     advice = translatable("Set {setting} so that the producer waits for acknowledgments. This keeps records in the order they were sent.")
     setting = "acks"
     severity = "hint"
-    explains = ("tiny-batches",)
-    explained_by = ("retries-without-idempotence",)
     apis = (ApiKey.PRODUCE,)
 
     def __init__(self, cluster: ClusterMirror) -> None:

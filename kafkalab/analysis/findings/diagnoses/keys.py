@@ -113,7 +113,6 @@ class KeysIgnored(_KeyDiagnosis):
     kind = "keys-ignored"
     lesson = "keys"
     title = translatable("Partitioner ignores keys")
-    explains = ("key-in-two-partitions",)
     advice = translatable(
         "Records with the same key can be consumed out of order. Set {setting} to Hash, or to Murmur2Balancer to match Java."
     )

@@ -10,7 +10,6 @@ from typing import Final
 from kafkalab.analysis.applications.faults import AFTERMATH_MS
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
-from kafkalab.analysis.findings.kind_groups import REJECTIONS
 from kafkalab.analysis.findings.libraries import KAFKA_GO
 from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
@@ -84,7 +83,6 @@ class SlowSend(ClientDiagnosis):
     advice = translatable("Lower {setting}. If it is already low, check whether blocking code is stalling the producer.")
     setting = "linger.ms"
     severity = "hint"
-    explained_by = (*REJECTIONS, "throttled")
     apis = (ApiKey.PRODUCE, ApiKey.METADATA, ApiKey.INIT_PRODUCER_ID)
     rests_on_timing = True
     BATCHES_MIN: Final = 3

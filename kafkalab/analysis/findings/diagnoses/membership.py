@@ -7,7 +7,6 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.error_catalog import MEMBERSHIP_ERRORS
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
 from kafkalab.analysis.findings.libraries import AIOKAFKA, BASED_ON_LIBRDKAFKA, JAVA, KAFKA_PYTHON, KAFKAJS, SARAMA
@@ -95,7 +94,6 @@ class MaxPollInterval(_Removal):
     kind = "max-poll-interval"
     lesson = "rebalance"
     title = translatable("Poll interval exceeded")
-    explains = (*MEMBERSHIP_ERRORS, "rebalance-loop", "never-commits", "same-offset")
     advice = translatable(
         "Increase {setting}, or do less work between polls. Records whose offsets were not committed will be consumed again."
     )
@@ -202,7 +200,6 @@ class MissedHeartbeats(_Removal):
     lesson = "rebalance"
     assumes_poll_loop = True
     title = translatable("Missed heartbeats")
-    explains = (*MEMBERSHIP_ERRORS, "rebalance-loop", "never-commits", "same-offset")
     advice = translatable("Check for a breakpoint, a blocked event loop or a long process pause, or increase {setting}.")
     setting = "session.timeout.ms"
     events = (RebalanceStepped, ExitedMemberRemoved)

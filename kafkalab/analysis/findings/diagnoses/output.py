@@ -9,7 +9,6 @@ from typing import Final
 
 from kafkalab.analysis.applications.state import Consumer, Instance, Progress
 from kafkalab.analysis.findings.diagnosis import listed, seconds
-from kafkalab.analysis.findings.kind_groups import REJECTIONS
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import translatable
@@ -66,7 +65,6 @@ class StoppedWriting(OutcomeDiagnosis):
         "not be consumed again."
     )
     lasts_ms = 0
-    explained_by = (*REJECTIONS, "open-transaction", "throttled")
     RECORDS_MIN: Final = 15
     """The records that must have been committed before the last write. Twice as many must follow it."""
     WRITES_PER_RECORD_MIN: Final = 0.8

@@ -10,7 +10,6 @@ from typing import Final
 from kafkalab.analysis.findings.bursts import Bursts
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
-from kafkalab.analysis.findings.kind_groups import GROUP_FAILURES
 from kafkalab.analysis.findings.libraries import KAFKA_GO
 from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
@@ -36,8 +35,6 @@ class ClientPerTask(ClientDiagnosis):
     title = translatable("New client per task")
     advice = translatable("Create one client and reuse it. Each client has its own connections, threads and buffers until it is closed.")
     severity = "hint"
-    explains = ("reconnect-storm", "leaked-connections")
-    explained_by = ("producer-per-record", "retries-without-idempotence", "rejected-request", *GROUP_FAILURES)
     apis = (ApiKey.PRODUCE, ApiKey.FETCH, *apis_with(ApiRole.ADMIN))
     skips_excused_requests = True
     rests_on_timing = True
@@ -114,7 +111,6 @@ class WaitsForEachRecord(ClientDiagnosis):
         "For higher throughput, send many records before you flush or wait for the results. This lets the producer batch the records."
     )
     severity = "hint"
-    explained_by = ("tiny-batches", "producer-per-record", "client-per-task", "throttled")
     apis = (ApiKey.PRODUCE,)
     rests_on_timing = True
     REQUESTS_MIN: Final = 100

@@ -35,7 +35,6 @@ class ProducerPerRecord(ClientDiagnosis):
     kind = "producer-per-record"
     lesson = "batches"
     title = translatable("New producer per record")
-    explains = ("reconnect-storm", "login-storm", "tiny-batches")
     advice = translatable("Create one producer and reuse it. Every new producer must connect and fetch metadata before it can send.")
     severity = "hint"
     apis = (ApiKey.PRODUCE, CLOSED)
@@ -278,7 +277,6 @@ class FencedByOtherProducer(ClientDiagnosis):
     kind = "fenced-by-twin"
     lesson = "exactly-once"
     title = translatable("Duplicate transactional id")
-    explains = ("PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH")
     advice = translatable("Give each running producer its own {setting}.")
     setting = "transactional.id"
     apis = (*apis_with(ApiRole.WRITE, ApiRole.TRANSACTION), ApiKey.TXN_OFFSET_COMMIT)
@@ -312,7 +310,6 @@ class TransactionTimeout(ClientDiagnosis):
     kind = "transaction-timeout"
     lesson = "exactly-once"
     title = translatable("Transaction timed out")
-    explains = ("PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH", "INVALID_TXN_STATE")
     advice = translatable("Commit sooner, or increase {setting} (the maximum is the broker's transaction.max.timeout.ms).")
     setting = "transaction.timeout.ms"
     apis = apis_with(ApiRole.WRITE, ApiRole.TRANSACTION)

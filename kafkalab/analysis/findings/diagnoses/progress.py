@@ -9,7 +9,6 @@ from kafkalab.analysis.applications.progress import Role
 from kafkalab.analysis.applications.state import Instance, Progress, Reading, Suspect
 from kafkalab.analysis.applications.suspects import PARTITIONS_INSPECTED_MAX
 from kafkalab.analysis.findings.diagnoses.stalls import NoProgress
-from kafkalab.analysis.findings.kind_groups import REJECTIONS
 from kafkalab.analysis.findings.outcome import client_key
 from kafkalab.analysis.findings.suspects import (
     CHECK_CODEC,
@@ -40,8 +39,6 @@ class QuitsAfterBatch(RecordDiagnosis):
         "Check the consumer's log for an error. If the consumer was meant to stop, commit its offsets and close it before the "
         "application exits."
     )
-    explains = ("never-commits",)
-    explained_by = (*REJECTIONS, "max-poll-interval", "same-instance-id", "same-offset", "no-progress")
     checks_later_fields = True
     WITHIN_MS: Final = 3_000
     """If no record looks unusual, the only evidence is that the consumer stopped this soon after a fetch."""
@@ -126,8 +123,6 @@ class CrashSkipsRecord(RecordDiagnosis):
         "to a dead-letter topic (see {setting})."
     )
     setting = "enable.auto.commit"
-    explains = ("quits-after-batch", "lag-at-exit", "never-left", "no-progress")
-    explained_by = REJECTIONS
 
     def still_holds(self, finding: Finding) -> bool:
         return self.has_ended(finding)
@@ -200,7 +195,6 @@ class LagAtExit(RecordDiagnosis):
     title = translatable("Exited with unconsumed records")
     advice = NoProgress.advice
     severity = "hint"
-    explained_by = (*NoProgress.explained_by, "no-progress", "quits-after-batch", "same-records-each-start", "commits-backwards")
 
     def review(self) -> None:
         self.withdraw_outdated()
@@ -245,7 +239,6 @@ class CommitsPastEnd(RecordDiagnosis):
         "On its next run, the consumer will skip records or reset its offset. To avoid this, commit the last processed offset + 1 for"
         " each partition."
     )
-    explains = ("lag-at-exit",)
 
     def review(self) -> None:
         for reading, partitions in self.group_readings():

@@ -213,7 +213,6 @@ class SameOffset(ClientDiagnosis):
     lesson = "offsets"
     assumes_poll_loop = True
     title = translatable("Stuck at the same offset")
-    explains = ("never-commits", "rebalance-loop")
     advice = translatable("Inspect the record. Limit the number of retries, then skip the record or send it to a dead-letter topic.")
     lasts_ms = 15_000
     apis = (ApiKey.FETCH, ApiKey.OFFSET_COMMIT)
@@ -356,7 +355,6 @@ class OffsetOutOfRange(ClientDiagnosis):
     kind = "offset-out-of-range"
     lesson = "retention"
     title = translatable("Offset out of range")
-    explains = ("OFFSET_OUT_OF_RANGE",)
     advice = translatable(
         "The records may have been deleted by retention, or the topic may have been recreated. Use {setting} to choose where the "
         "consumer resumes."

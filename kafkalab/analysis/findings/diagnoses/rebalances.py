@@ -163,8 +163,6 @@ class RebalanceBlocked(ClientDiagnosis):
         "Close consumers that are no longer used, and poll the others regularly. The group can wait for a member until {setting} expires."
     )
     setting = "max.poll.interval.ms"
-    explains = ("never-commits", "never-fetched")
-    explained_by = ("max-poll-interval", "missed-heartbeats")
     events = (RebalanceStepped, GroupStateChanged)
     warns_after_ms = 30_000
     lasts_ms = 0

@@ -147,7 +147,6 @@ class TimestampsInSeconds(ClientDiagnosis):
     kind = "timestamps-in-seconds"
     lesson = "retention"
     title = translatable("Timestamps in seconds")
-    explains = ("INVALID_TIMESTAMP",)
     advice = translatable("Specify {setting} in milliseconds, or omit it. Records dated 1970 are deleted at the next retention check.")
     setting = "timestamp"
     apis = (ApiKey.PRODUCE,)

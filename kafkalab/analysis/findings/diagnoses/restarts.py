@@ -11,7 +11,6 @@ from kafkalab.analysis.applications.progress import Received
 from kafkalab.analysis.applications.state import Application, Progress, Reading, TrackedClient, Verdict
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.findings.diagnosis import listed
-from kafkalab.analysis.findings.kind_groups import REJECTIONS
 from kafkalab.analysis.findings.outcome import client_key
 from kafkalab.analysis.findings.suspects import COMMIT_NEXT_OFFSET, HANDLE_BAD_RECORDS, RecordDiagnosis, partition_name
 from kafkalab.engine.common.texts import joined, translatable
@@ -43,8 +42,6 @@ class SameRecordsEachStart(RecordDiagnosis):
         "Commit offsets after processing, or enable auto-commit (see {setting}). Close the consumer before the application exits."
     )
     setting = "enable.auto.commit"
-    explains = ("never-commits", "quits-after-batch")
-    explained_by = (*REJECTIONS, "max-poll-interval", "same-instance-id")
     outlasts_restarts = True
     checks_later_fields = True
     STARTS_MIN: Final = 3

@@ -75,7 +75,6 @@ class RejectedSchema(ClientDiagnosis):
     title = translatable("Schema rejected")
     advice = translatable("No record can be serialized with this schema until it is registered. Fix the reported problem and try again.")
     events = (SchemaRejected,)
-    explains = ("never-sent",)
 
     def on_event(self, event: Event) -> None:
         assert isinstance(event, SchemaRejected)

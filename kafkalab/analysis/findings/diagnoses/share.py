@@ -86,7 +86,6 @@ class LocksExpire(_FailedDeliveryDiagnosis):
     kind = "locks-expire"
     lesson = "queue"
     title = translatable("Locks expire during processing")
-    explains = ("INVALID_RECORD_STATE",)
     advice = translatable(
         "Reduce max.poll.records, renew the locks during processing, or increase the group's share.record.lock.duration.ms."
     )

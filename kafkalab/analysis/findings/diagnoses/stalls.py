@@ -8,7 +8,6 @@ from kafkalab.analysis.applications.state import Consumer, Reading, Stoppage
 from kafkalab.analysis.applications.stoppages import SHUTDOWN_MS_MAX
 from kafkalab.analysis.applications.trend import Rates
 from kafkalab.analysis.applications.wording import format_duration
-from kafkalab.analysis.findings.kind_groups import GROUP_FAILURES, REJECTIONS
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.suspects import CHECK_CODEC, COMMIT_NEXT_OFFSET, HANDLE_BAD_RECORDS, RecordDiagnosis, partition_name
 from kafkalab.engine.common.texts import joined, translatable
@@ -28,8 +27,6 @@ class NoProgress(RecordDiagnosis):
     title = translatable("Consumer not making progress")
     advice = translatable("Check whether the consumer is blocked, has paused the partition, or has stopped polling or committing.")
     lasts_ms = 0
-    explains = ("never-commits",)
-    explained_by = (*REJECTIONS, *GROUP_FAILURES, "same-offset", "open-transaction", "throttled", "locks-expire")
 
     def still_holds(self, finding: Finding) -> bool:
         return self.has_not_moved(finding) and not self.has_ended(finding)
@@ -99,8 +96,6 @@ class StoppedConsuming(RecordDiagnosis):
         "Unless the consumer was closed on purpose, check the application's log for the error that ended it, and restart it."
     )
     lasts_ms = 0
-    explains = ("no-progress", "quits-after-batch", "crash-skips-record", "never-commits")
-    explained_by = (*REJECTIONS, "max-poll-interval", "same-instance-id")
 
     def still_holds(self, finding: Finding) -> bool:
         return finding.is_warning and self.has_not_moved(finding)
@@ -157,7 +152,6 @@ class FallingBehind(OutcomeDiagnosis):
     warns_after_ms = 60_000
     lasts_ms = 0
     rests_on_timing = True
-    explained_by = (*REJECTIONS, *GROUP_FAILURES, "no-progress", "same-offset", "stopped-consuming", "throttled", "slow-fetch")
 
     def review(self) -> None:
         consumers = list(self.group_consumers())

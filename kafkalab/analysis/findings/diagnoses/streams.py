@@ -72,7 +72,6 @@ class MissingSourceTopic(_NotReady):
     kind = "missing-source-topic"
     lesson = "word-count"
     title = translatable("Source topic does not exist")
-    explains = ("UNKNOWN_TOPIC_OR_PARTITION",)
     advice = translatable("Create the topic before the application starts, or correct its name in the topology.")
     status = StreamsStatusCode.MISSING_SOURCE_TOPICS
 

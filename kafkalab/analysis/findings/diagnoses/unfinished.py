@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import ClassVar, Final
+from typing import Final
 
 from kafkalab.analysis.applications.state import SETUP_APIS, GroupSession, Instance, Reading, TrackedClient, Verdict
 from kafkalab.analysis.findings.bursts import Bursts
 from kafkalab.analysis.findings.diagnosis import listed, seconds
-from kafkalab.analysis.findings.kind_groups import GROUP_FAILURES, REJECTIONS
 from kafkalab.analysis.findings.libraries import JAVA
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import Recent
@@ -32,8 +31,6 @@ def _evidence(client: TrackedClient) -> list[RequestId]:
 
 
 class _RunDiagnosis(OutcomeDiagnosis):
-    explained_by: ClassVar[Collection[str]] = REJECTIONS
-
     def _latest_runs(self) -> Iterator[Instance]:
         """Yield the latest instance of each application, provided that the instance was observed from its start and was not affected by a
         fault.
@@ -125,7 +122,6 @@ class NeverFetched(_RunDiagnosis):
     title = translatable("Never started consuming")
     advice = translatable("Subscribe to a topic, then poll in a loop. The first polls return nothing while the consumer joins its group.")
     severity = "hint"
-    explained_by = (*REJECTIONS, *GROUP_FAILURES, "no-partitions", "missing-source-topic", "not-copartitioned")
     IDLE_MS: Final = 15_000
     CLOSES_WITHIN_MS: Final = 1_000
 
@@ -201,7 +197,6 @@ class UnreadRecords(_RunDiagnosis):
     advice = translatable("Read all partitions, or join a consumer group (see {setting}) so that partitions are assigned automatically.")
     setting = "group.id"
     severity = "hint"
-    explained_by = (*REJECTIONS, "began-at-end", "offset-out-of-range", "open-transaction")
     WAIT_MS_MIN: Final = 2_000
     """Report a consumer only if it has waited at least this long for records. This excludes tools that read specific records and then exit
     immediately.
@@ -263,7 +258,6 @@ class UnacknowledgedAtExit(_RunDiagnosis):
     title = translatable("Exited with unacknowledged records")
     advice = _FLUSH
     severity = "hint"
-    explained_by = (*REJECTIONS, "poison-record", "locks-expire", "fenced-by-twin", "transaction-timeout")
     apis = (ApiKey.PRODUCE,)
 
     def __init__(self, cluster: ClusterMirror) -> None:
@@ -352,16 +346,6 @@ class NeverLeft(_RunDiagnosis):
     title = translatable("Exited without leaving the group")
     advice = translatable("Stop the polling loop and then close the consumer before the application exits.")
     severity = "hint"
-    explained_by = (
-        *REJECTIONS,
-        *GROUP_FAILURES,
-        "quits-after-batch",
-        "never-commits",
-        "never-fetched",
-        "lag-at-exit",
-        "no-progress",
-        "same-records-each-start",
-    )
 
     def review(self) -> None:
         for instance in self._latest_runs():

@@ -95,7 +95,6 @@ class UnknownTopic(ClientDiagnosis):
     kind = "unknown-topic"
     lesson = "first-record"
     title = translatable("Topic does not exist")
-    explains = ("UNKNOWN_TOPIC_OR_PARTITION",)
     advice = translatable("Correct the name in the subscription, or create the topic.")
     warns_after_ms = 5_000
     lasts_ms = 0
@@ -199,7 +198,6 @@ class AddressNotReached(ClientDiagnosis):
     kind = "address-not-reached"
     lesson = "bootstrap"
     title = translatable("Broker address unreachable")
-    explains = ("metadata-storm", "reconnect-storm", "never-fetched")
     advice = translatable(
         "Brokers must advertise an address that the client can reach. Check --advertised-host or the broker config {setting}."
     )

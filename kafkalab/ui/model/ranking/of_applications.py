@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from kafkalab.analysis.error_catalog import is_transient
+from kafkalab.analysis.findings.explanations import explains
 from kafkalab.analysis.ranking import DEAD_LETTERED, Problem, Rank, last_exit_status
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn
@@ -24,8 +25,6 @@ UNPROVEN_MS: Final = 20_000
 """How long records may wait before it is worth saying that a consumer has not shown that it keeps up. Every consumer starts that way."""
 _SCHEMA_KINDS: Final = ("rejected-schema", "invalid-schema-accepted", "unknown-schema-id", "record-without-schema")
 _MISSPELLED: Final = "topic-by-typo"
-_SEQUELS_OF_EXIT: Final = ("never-left", "missed-heartbeats", "lag-at-exit")
-"""The kinds of finding that follow from an unclean exit, and say nothing about its cause."""
 _OUTAGE_ERRORS: Final = frozenset(
     {
         "NOT_ENOUGH_REPLICAS",
@@ -73,7 +72,7 @@ def _entry(cluster: ClusterModel, problem: Problem) -> Entry:
     if application is not None and problem.state is not None:
         label = _state_label(application, problem)
         observation = _state_observation(application, problem)
-        if finding is None or (problem.is_exit and finding.kind in _SEQUELS_OF_EXIT):
+        if finding is None or (problem.is_exit and explains(finding.kind).at_exit == "sequel"):
             texts = [observation]
             cause = tr("Check its log, and start it again.") if problem.is_exit else ""
         elif problem.rank is Rank.UNCERTAIN and not application.shown_status().is_certain:

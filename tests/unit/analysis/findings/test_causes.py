@@ -11,15 +11,17 @@ import pytest
 from kafkalab.analysis.findings.causes import root_causes
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
+from kafkalab.analysis.findings.explanations import EXPLANATIONS
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.findings import Finding
 
-SYMPTOMS = {"cause": ("symptom", "PRODUCER_FENCED"), "symptom": (), "other": ()}
+CAUSE = "fenced-by-twin"
+SYMPTOM = "unacknowledged-at-exit"
 
 
-def finding(kind: str = "symptom", **changes: Any) -> Finding:
+def finding(kind: str = SYMPTOM, **changes: Any) -> Finding:
     diagnosis = SameOffset(ClusterMirror())
     diagnosis.report(Client("billing.py", "rdkafka"), "It happened.", group="invoices")
     return replace(*diagnosis.findings.values(), kind=kind, **changes)
@@ -41,13 +43,13 @@ def finding(kind: str = "symptom", **changes: Any) -> Finding:
     ],
 )
 def test_a_cause_hides_only_its_own_symptoms(cause: dict[str, Any], symptom: dict[str, Any], is_hidden: bool) -> None:
-    findings = [finding("cause", **cause), finding(**symptom)]
-    assert set(root_causes(findings, SYMPTOMS)) == set(findings[:1] if is_hidden else findings)
+    findings = [finding(CAUSE, **cause), finding(**symptom)]
+    assert set(root_causes(findings)) == set(findings[:1] if is_hidden else findings)
 
 
 def test_generated_client_ids_share_a_finding_and_custom_ids_do_not() -> None:
     findings = [finding(client_id=client_id) for client_id in ("consumer-invoices-1", "consumer-invoices-2", "mailer")]
-    merged = {root.client_id: root.other_client_ids for root in root_causes(findings, SYMPTOMS)}
+    merged = {root.client_id: root.other_client_ids for root in root_causes(findings)}
     assert merged == {"consumer-invoices-1": ("consumer-invoices-2",), "mailer": ()}
 
 
@@ -63,9 +65,9 @@ def test_a_finding_from_an_older_recording_is_named_after_its_client_id() -> Non
 def test_symptoms_exist_and_never_form_a_cycle() -> None:
     kinds = {diagnosis.kind for diagnosis in DIAGNOSES}
     order: TopologicalSorter[str] = TopologicalSorter()
-    for diagnosis in DIAGNOSES:
-        assert {*diagnosis.explains, *diagnosis.explained_by} <= {*kinds, *Errors.__members__}
-        order.add(diagnosis.kind, *diagnosis.explained_by)
-        for symptom in diagnosis.explains:
-            order.add(symptom, diagnosis.kind)
-    assert kinds <= set(order.static_order())
+    for kind, explained in EXPLANATIONS.items():
+        assert {kind, explained.joins or kind} <= kinds
+        assert set(explained.symptoms) <= {*kinds, *Errors.__members__}
+        for symptom in explained.symptoms:
+            order.add(symptom, kind)
+    order.prepare()  # This raises CycleError.

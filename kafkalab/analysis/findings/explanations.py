@@ -1,0 +1,135 @@
+"""Declares what each kind of finding explains: states of its application, other findings, and errors.
+
+This is a table, and not a part of each diagnosis, so that the app can rank findings without importing the diagnoses.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Final, Literal, NamedTuple
+
+from kafkalab.analysis.error_catalog import MEMBERSHIP_ERRORS
+
+State = Literal["failing", "stuck", "stopped", "falling-behind", "unproven", "crashed", "vanished"]
+"""A status that is a problem. ``crashed`` and ``vanished`` are the two unclean forms of ``exited``: with a sign of an error, and without
+leaving the group. ``unproven`` is an uncertain ``ok`` while records wait.
+"""
+EXITS: Final[tuple[State, ...]] = ("crashed", "vanished")
+
+
+class Explains(NamedTuple):
+    """What one kind of finding explains."""
+
+    states: Collection[State] = ()
+    """The finding shares one entry with these states of its application."""
+    symptoms: Collection[str] = ()
+    """The kinds of finding and the error names that it hides for the same client, group and topic. A hint hides only errors and hints."""
+    at_exit: Literal["crash", "rejection", "sequel"] | None = None
+    """What it says about an exit. As a warning, a ``crash`` shows that the application failed. A ``rejection`` does so if the application
+    had not begun to work. A ``sequel`` follows from an unclean exit, and says nothing about its cause.
+    """
+    joins: str = ""
+    """The kind of finding that has the same cause, and whose entry it shares."""
+    is_provoked: bool = False
+    """Whether it is only a hint because tests cause it on purpose. It is ranked like a warning."""
+
+
+_HALTS: Final[tuple[State, ...]] = ("stuck", "stopped", *EXITS)
+_HALTS_AND_FAILING: Final[tuple[State, ...]] = (*_HALTS, "failing")
+_HALTS_AND_LAG: Final[tuple[State, ...]] = (*_HALTS, "falling-behind")
+
+_LACK_OF_PROGRESS: Final = ("no-progress", "falling-behind", "lag-at-exit")
+_STOPS_AT_RECORD: Final = ("quits-after-batch", "same-records-each-start", "stopped-consuming")
+_UNDONE_WORK: Final = (
+    *_LACK_OF_PROGRESS,
+    *_STOPS_AT_RECORD,
+    "crash-skips-record",
+    "never-fetched",
+    "never-left",
+    "never-sent",
+    "slow-send",
+    "stopped-writing",
+    "unacknowledged-at-exit",
+    "unread-records",
+)
+_GROUP_UNREST: Final = (*_LACK_OF_PROGRESS, "client-per-task", "never-fetched", "never-left")
+_EVICTION: Final = (*_GROUP_UNREST, *MEMBERSHIP_ERRORS, "never-commits", "rebalance-blocked", "rebalance-loop", "same-offset")
+_FENCING: Final = ("PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH", "unacknowledged-at-exit")
+
+
+def _rejection(*symptoms: str) -> Explains:
+    return Explains(_HALTS_AND_FAILING, symptoms, at_exit="rejection")
+
+
+EXPLANATIONS: Final[Mapping[str, Explains]] = {
+    # A record that the consumer cannot get past
+    "same-offset": Explains(_HALTS, (*_LACK_OF_PROGRESS, "never-commits", "quits-after-batch", "rebalance-loop"), at_exit="crash"),
+    "same-records-each-start": Explains(_HALTS, ("lag-at-exit", "never-commits", "never-left", "quits-after-batch"), at_exit="crash"),
+    "crash-skips-record": Explains(_HALTS, ("lag-at-exit", "never-left", "no-progress", "quits-after-batch"), at_exit="crash"),
+    "quits-after-batch": Explains(_HALTS, ("lag-at-exit", "never-commits", "never-left"), at_exit="crash"),
+    # Rejected connections and requests
+    "rejected-connection": _rejection(*_UNDONE_WORK),
+    "address-not-reached": _rejection(*_UNDONE_WORK, "metadata-storm", "reconnect-storm"),
+    "removed-version": _rejection(*_UNDONE_WORK, "reconnect-storm", "rejected-connection"),
+    "login-storm": _rejection(*_UNDONE_WORK, "reconnect-storm", "rejected-connection"),
+    "unknown-topic": _rejection(*_UNDONE_WORK, "UNKNOWN_TOPIC_OR_PARTITION"),
+    "rejected-request": _rejection(*_UNDONE_WORK, "client-per-task"),
+    "rejected-schema": _rejection("never-sent"),
+    "missing-source-topic": _rejection("UNKNOWN_TOPIC_OR_PARTITION", "never-fetched"),
+    "not-copartitioned": _rejection("never-fetched"),
+    # Slow responses
+    "throttled": Explains(
+        ("falling-behind",), (*_LACK_OF_PROGRESS, "THROTTLING_QUOTA_EXCEEDED", "slow-send", "stopped-writing", "waits-for-each-record")
+    ),
+    "slow-fetch": Explains(("falling-behind",), ("falling-behind",)),
+    # Failures of the group
+    "max-poll-interval": Explains(_HALTS_AND_LAG, (*_EVICTION, *_STOPS_AT_RECORD)),
+    "missed-heartbeats": Explains(_HALTS_AND_LAG, _EVICTION, at_exit="sequel"),
+    "same-instance-id": Explains(
+        _HALTS_AND_LAG, (*_GROUP_UNREST, *_STOPS_AT_RECORD, "FENCED_INSTANCE_ID", "UNRELEASED_INSTANCE_ID", "rebalance-loop")
+    ),
+    "different-subscriptions": Explains(_HALTS_AND_LAG, ("group-id-reused", "never-fetched")),
+    "rebalance-loop": Explains(_HALTS_AND_LAG, _GROUP_UNREST),
+    # Findings that describe a state, and give no cause
+    "stopped-consuming": Explains(_HALTS, ("crash-skips-record", "falling-behind", "never-commits", "no-progress", "quits-after-batch")),
+    "no-progress": Explains(_HALTS, ("falling-behind", "lag-at-exit", "never-commits", "never-left", "quits-after-batch")),
+    "locks-expire": Explains(("stuck",), ("INVALID_RECORD_STATE", "lag-at-exit", "no-progress", "unacknowledged-at-exit")),
+    "falling-behind": Explains(("falling-behind",)),
+    "lag-at-exit": Explains(EXITS, ("never-left",), at_exit="sequel"),
+    "never-left": Explains(EXITS, at_exit="sequel"),
+    # Other findings about consumers
+    "began-at-end": Explains(symptoms=("unread-records",)),
+    "commits-backwards": Explains(symptoms=("lag-at-exit",)),
+    "commits-past-end": Explains(symptoms=("lag-at-exit",)),
+    "dead-lettered": Explains(symptoms=("sent-to-retry-topic",), is_provoked=True),
+    "never-commits": Explains(symptoms=("never-left",)),
+    "never-fetched": Explains(symptoms=("never-left",)),
+    "no-partitions": Explains(symptoms=("group-id-reused", "never-fetched")),
+    "offset-out-of-range": Explains(symptoms=("OFFSET_OUT_OF_RANGE", "unread-records")),
+    "open-transaction": Explains(symptoms=("lag-at-exit", "no-progress", "stopped-writing", "unread-records")),
+    "poison-record": Explains(symptoms=("unacknowledged-at-exit",)),
+    "rebalance-blocked": Explains(symptoms=("never-commits", "never-fetched")),
+    # Other findings about producers
+    "fenced-by-twin": Explains(symptoms=_FENCING),
+    "keys-ignored": Explains(symptoms=("key-in-two-partitions",)),
+    "keys-not-copartitioned": Explains(joins="key-in-two-partitions"),
+    "ordering-at-risk": Explains(symptoms=("tiny-batches",)),
+    "producer-per-record": Explains(
+        symptoms=("client-per-task", "login-storm", "reconnect-storm", "tiny-batches", "waits-for-each-record")
+    ),
+    "retries-without-idempotence": Explains(symptoms=("client-per-task", "ordering-at-risk")),
+    "timestamps-in-seconds": Explains(symptoms=("INVALID_TIMESTAMP",)),
+    "tiny-batches": Explains(symptoms=("waits-for-each-record",)),
+    "transaction-timeout": Explains(symptoms=(*_FENCING, "INVALID_TXN_STATE")),
+    # Other findings about connections
+    "client-per-task": Explains(symptoms=("leaked-connections", "reconnect-storm", "waits-for-each-record")),
+    "former-leader": Explains(symptoms=("NOT_LEADER_OR_FOLLOWER",)),
+    "reconnect-storm": Explains(symptoms=("rejected-connection",)),
+}
+"""If several findings explain one state, warnings lead its entry, and then the kind that comes first here."""
+_NOTHING: Final = Explains()
+
+
+def explains(kind: str) -> Explains:
+    """Return what a kind of finding explains."""
+    return EXPLANATIONS.get(kind, _NOTHING)
