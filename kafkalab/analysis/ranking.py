@@ -95,9 +95,7 @@ def _odd_ones_out(disagreements: Sequence[Finding]) -> dict[tuple[str, ...], str
 def _problems_of(name: str, summary: ApplicationSummary | None, findings: Sequence[Finding]) -> Iterator[Problem]:
     explained: Sequence[Finding] = ()
     if summary is not None and (state := _state_of(summary, findings)) is not None:
-        kinds = CAUSES[state]
-        explained = [finding for finding in findings if finding.kind in kinds]
-        explained = sorted(explained, key=lambda finding: (not finding.is_warning, kinds.index(finding.kind)))
+        explained = _explanations(state, findings)
         yield Problem(_rank_of_state(summary, state, explained), name, state, tuple(explained))
     by_cause: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in findings:
@@ -105,8 +103,20 @@ def _problems_of(name: str, summary: ApplicationSummary | None, findings: Sequen
             by_cause[_cause_of(finding)].append(finding)
     for related in by_cause.values():
         related.sort(key=lambda finding: (not finding.is_warning, finding.first_ms))
-        is_warning = related[0].is_warning or explains(related[0].kind).is_provoked
-        yield Problem(Rank.WARNING if is_warning else Rank.ADVICE, name, findings=tuple(related))
+        yield Problem(Rank.WARNING if _is_serious(related[0]) else Rank.ADVICE, name, findings=tuple(related))
+
+
+def _explanations(state: State, findings: Iterable[Finding]) -> list[Finding]:
+    """Return the findings that explain a state, the best first. A provoked finding cannot explain a warning that began before it."""
+    kinds = CAUSES[state]
+    found = [finding for finding in findings if finding.kind in kinds]
+    warned_ms = min((finding.first_ms for finding in found if finding.is_warning), default=math.inf)
+    found = [finding for finding in found if not explains(finding.kind).is_provoked or finding.first_ms <= warned_ms]
+    return sorted(found, key=lambda finding: (not _is_serious(finding), kinds.index(finding.kind)))
+
+
+def _is_serious(finding: Finding) -> bool:
+    return finding.is_warning or explains(finding.kind).is_provoked
 
 
 def _cause_of(finding: Finding) -> str:
@@ -117,8 +127,8 @@ def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State
     if summary.status == "ok":
         # The status of clients that cannot be told apart is never certain.
         return "unproven" if summary.lag and not summary.is_certain and not summary.part_of else None
-    if summary.status in (None, "waiting"):
-        return None
+    if summary.status == "waiting":
+        return "waiting" if _explanations("waiting", findings) else None
     if summary.status != "exited":
         return summary.status
     exit_status = last_exit_status(summary)
@@ -136,8 +146,8 @@ def _rank_of_state(summary: ApplicationSummary, state: State, findings: Sequence
     else:
         is_certain = summary.is_certain or state == "crashed"
     if is_certain:
-        return Rank.WARNING if state == "falling-behind" else Rank.ERROR
-    return Rank.WARNING if any(finding.is_warning for finding in findings) else Rank.UNCERTAIN
+        return Rank.WARNING if state in ("waiting", "falling-behind") else Rank.ERROR
+    return Rank.WARNING if any(map(_is_serious, findings)) else Rank.UNCERTAIN
 
 
 def last_exit_status(summary: ApplicationSummary) -> int | None:

@@ -44,6 +44,19 @@ class RuleStreak:
     api: str
     first_ms: float
     last_ms: float
+    client_id: str
+    silent_node_id: int | None = None
+    """Set if the rule has silenced the client's connection to this node."""
+
+
+@dataclass(slots=True)
+class _Silence:
+    """An open connection on which a rule has dropped a request or response, and with it all later traffic."""
+
+    connection: lv.ConnectionLevel
+    since_ms: float
+    is_replaced: bool = False
+    """Whether the client has carried on over a new connection."""
 
 
 class Faults:
@@ -72,6 +85,7 @@ class Faults:
         self._ruled_groups_ms: dict[str, float] = {}
         self._streaks: dict[str, dict[str, RuleStreak]] = {}  # keyed by application and API
         self._held: dict[lv.HeldKey, HeldRequest] = {}
+        self._silences: dict[lv.ConnectionKey, _Silence] = {}
 
     def excuses(self, name: str, since_ms: float) -> bool:
         """Whether a cluster fault or a rule has touched an application, or one of its groups, since ``since_ms``."""
@@ -110,9 +124,14 @@ class Faults:
 
     def rule_against(self, application: str, now_ms: float) -> RuleStreak | None:
         """Return the rule that is holding up an application, if any."""
+        for key, silence in self._silences.items():
+            connection = silence.connection
+            if connection.application == application and not silence.is_replaced:
+                rule_id = connection.silenced_by_rule
+                return RuleStreak(rule_id, connection.silenced_api, silence.since_ms, now_ms, connection.client_id, key.node_id)
         for held in self._held.values():
             if held.application == application:
-                return RuleStreak(held.rule_id, held.api, held.since_ms, now_ms)
+                return RuleStreak(held.rule_id, held.api, held.since_ms, now_ms, held.client_id)
         streaks = self._streaks.get(application, {}).values()
         return next((each for each in streaks if each.first_ms + NOTICEABLE_MS <= now_ms < each.last_ms + RECOVERY_MS), None)
 
@@ -124,6 +143,7 @@ class Faults:
                 self._held[key] = held
         for held in self._held.values():
             self._add_rule_fault(held.application, (), now_ms)
+        self._follow_silences(changes, now_ms)
         # Treat the fault as ongoing until the failed broker is fenced, because clients are still directed to that broker until then.
         for node_id in self._failed:
             broker = self._view.get(lv.BrokerKey(node_id))
@@ -160,16 +180,18 @@ class Faults:
             # A dropped request is captured only when the client gives up on it, so the event is the first sign.
             self._add_rule_fault(event.application, (), now_ms)
             if event.applied.effect not in _SLOWING:
-                self._add_hit(event.application, event.applied.rule_id, event.api, now_ms)
+                self._add_hit(event.application, event.client_id, event.applied.rule_id, event.api, now_ms)
 
     def take_row(self, row: Row, now_ms: float) -> None:
         if row.rule is None:
             if row.application in self._streaks and row.is_delivered:
                 self._streaks[row.application].pop(row.api, None)
+            for key, silence in self._silences.items():
+                silence.is_replaced |= _replaces(row, key.node_id, silence.connection)
             return
         self._add_rule_fault(row.application, row.groups, now_ms)
         if row.rule.effect not in _SLOWING or (row.rule.effect == Effect.DELAY and row.rule.waited_ms >= NOTICEABLE_MS):
-            self._add_hit(row.application, row.rule.rule_id, row.api, now_ms)
+            self._add_hit(row.application, row.client_id, row.rule.rule_id, row.api, now_ms)
 
     def clear(self) -> None:
         """Forget the past faults, so that they excuse nothing."""
@@ -178,6 +200,17 @@ class Faults:
         self._last_leader_change = None
         self._ruled_applications_ms.clear()
         self._ruled_groups_ms.clear()
+
+    def _follow_silences(self, changes: LevelChanges, now_ms: float) -> None:
+        """Track silenced connections until they close. They outlast their rule, which may be used up or removed."""
+        for key, connection in changes.of(lv.ConnectionKey):
+            if connection is None or connection.silenced_by_rule < 0:
+                self._silences.pop(key, None)
+            else:
+                self._silences.setdefault(key, _Silence(connection, now_ms)).connection = connection
+        for silence in self._silences.values():
+            if not silence.is_replaced:
+                self._add_rule_fault(silence.connection.application, (), now_ms)
 
     def _last_cluster_fault_ms(self, name: str) -> float:
         application = self._applications.get(name)
@@ -234,11 +267,18 @@ class Faults:
                 return True
         return False
 
-    def _add_hit(self, application: str, rule_id: int, api: str, now_ms: float) -> None:
+    def _add_hit(self, application: str, client_id: str, rule_id: int, api: str, now_ms: float) -> None:
         streaks: dict[str, RuleStreak] = entry(self._streaks, application, dict)
-        streak = streaks.setdefault(api, RuleStreak(rule_id, api, now_ms, now_ms))
+        streak = streaks.setdefault(api, RuleStreak(rule_id, api, now_ms, now_ms, client_id))
         streak.rule_id = rule_id
         streak.last_ms = now_ms
+
+
+def _replaces(row: Row, node_id: int, silent: lv.ConnectionLevel) -> bool:
+    """Whether a request shows that a client has reconnected to a node, and gets responses to the API that a rule had dropped."""
+    is_same_client = (row.application, row.instance, row.client_id) == (silent.application, silent.instance, silent.client_id)
+    is_new_connection = row.connection.node_id == node_id and row.connection.opened_ms > silent.silenced_ms
+    return is_same_client and is_new_connection and row.api == silent.silenced_api and row.is_delivered
 
 
 def _stamp(times_ms: dict[str, float], name: str, now_ms: float) -> None:

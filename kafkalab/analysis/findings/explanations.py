@@ -10,9 +10,9 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.error_catalog import MEMBERSHIP_ERRORS
 
-State = Literal["failing", "stuck", "stopped", "falling-behind", "unproven", "crashed", "vanished"]
+State = Literal["failing", "stuck", "stopped", "waiting", "falling-behind", "unproven", "crashed", "vanished"]
 """A status that is a problem. ``crashed`` and ``vanished`` are the two unclean forms of ``exited``: with a sign of an error, and without
-leaving the group. ``unproven`` is an uncertain ``ok`` while records wait.
+leaving the group. ``unproven`` is an uncertain ``ok`` while records wait. ``waiting`` is a problem only if a finding explains it.
 """
 EXITS: Final[tuple[State, ...]] = ("crashed", "vanished")
 
@@ -62,6 +62,7 @@ def _rejection(*symptoms: str) -> Explains:
 
 
 EXPLANATIONS: Final[Mapping[str, Explains]] = {
+    "injected-fault": Explains(("waiting", "stuck", "stopped", "falling-behind", "unproven"), is_provoked=True),
     # A record that the consumer cannot get past
     "same-offset": Explains(_HALTS, (*_LACK_OF_PROGRESS, "never-commits", "quits-after-batch", "rebalance-loop"), at_exit="crash"),
     "same-records-each-start": Explains(_HALTS, ("lag-at-exit", "never-commits", "never-left", "quits-after-batch"), at_exit="crash"),
@@ -126,7 +127,7 @@ EXPLANATIONS: Final[Mapping[str, Explains]] = {
     "former-leader": Explains(symptoms=("NOT_LEADER_OR_FOLLOWER",)),
     "reconnect-storm": Explains(symptoms=("rejected-connection",)),
 }
-"""If several findings explain one state, warnings lead its entry, and then the kind that comes first here."""
+"""If several findings explain one state, its entry lists the warnings first, and otherwise follows the order of this table."""
 _NOTHING: Final = Explains()
 
 

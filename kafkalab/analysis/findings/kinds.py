@@ -10,6 +10,7 @@ from kafkalab.analysis.findings.diagnoses import (
     failed_records,
     group_setup,
     guarantees,
+    injected,
     keys,
     latency,
     membership,
@@ -57,4 +58,5 @@ DIAGNOSES: Final[tuple[type[ClientDiagnosis], ...]] = (
     *schemas.DIAGNOSES,
     *connections.DIAGNOSES,
     *rejected.DIAGNOSES,
+    *injected.DIAGNOSES,
 )

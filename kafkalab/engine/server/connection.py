@@ -149,6 +149,8 @@ class ServerConnection(asyncio.Protocol):
         """Whether this node has closed the connection. If so, it does not start handling any more requests."""
         self._is_silent = False
         self.silenced_by_rule = -1
+        self.silenced_api: ApiKey | None = None
+        self.silenced_ms = 0.0
         self._discarded = FrameCounter()
         """Counts the requests received since a fault rule started discarding all of this connection's traffic."""
         self._on_gone: Callable[[], None] | None = None
@@ -406,6 +408,8 @@ class ServerConnection(asyncio.Protocol):
         self._is_silent = True
         if self._request is not None and self._request.rule is not None:
             self.silenced_by_rule = self._request.rule.rule_id
+            self.silenced_api = self._request.api_key
+            self.silenced_ms = self._listener.clock.now_ms()
         if self._transport is not None:
             self._listener.active(self)
         self._discard_buffered_input()

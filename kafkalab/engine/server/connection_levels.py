@@ -177,6 +177,8 @@ class LevelSampler:
             held_ms=connection.held_ms,
             produce_times=(stats.timed_produces, stats.produce_ms),
             silenced_by_rule=connection.silenced_by_rule,
+            silenced_api="" if connection.silenced_api is None else API_SPECS[connection.silenced_api].name,
+            silenced_ms=connection.silenced_ms,
             errors=errors,
             principal=str(info.principal),
             security=", ".join(filter(None, (info.security_protocol.name, info.sasl_mechanism))),

@@ -93,7 +93,7 @@ class NodeConnections:
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
         self.capture = NodeCapture(spec, clock, context.sink, context.image, self._accepted)
         self.ledger = LedgerReporter(context, self._accepted)
-        self.rules = RuleGate(spec.node_id, clock, context.sink, spec.rules, self._applications)
+        self.rules = RuleGate(spec.node_id, clock, context.sink, spec.rules, self._applications, self._accepted)
         self._quotas = ConnectionQuotas(spec.node_id, context.config, clock, context.loop, context.image, spec.inter_broker_listener)
         self._sampler = LevelSampler(spec.node_id, clock, context.sink, record_bytes, self._networks)
 

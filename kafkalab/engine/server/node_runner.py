@@ -131,6 +131,10 @@ class NodeRunner:
         """Release a request held by a fault rule, and wait for the node to process the release."""
         self._execute(lambda node: node.rules.release(release))
 
+    def close_silenced(self, rule_id: int) -> None:
+        """Close the connections that a rule has silenced, and wait until that is done."""
+        self._execute(lambda node: node.rules.close_silenced(rule_id))
+
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set the node's wall clock offset relative to the system clock, and wait for the change to take effect."""
         self._execute(lambda node: node.set_clock_offset(offset_ms))

@@ -18,7 +18,7 @@ class Deed(NamedTuple):
 
     title: str
     command: str
-    arguments: tuple[tuple[str, str], ...]
+    arguments: tuple[tuple[str, str | int | bool], ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -557,6 +557,8 @@ class ConnectionLevel(ByFields, FromApplication):
     application: str = ""  # empty until the client has sent something
     instance: str = ""  # see ClientIdentity
     produce_times: tuple[int, float] = (0, 0.0)  # the number of captured Produce responses, and their total latency in ms
+    silenced_api: str = ""  # the API of the request at which a rule silenced the connection
+    silenced_ms: float = 0.0  # when that happened, on the clock of ``CapturedConnection.opened_ms``
 
     def __post_init__(self) -> None:
         if self.requests or self.client_id or self.errors:

@@ -145,9 +145,18 @@ class RuleCommands:
         self._rules.switch(rule_id, is_on=on)
 
     @command("Remove rule {rule_id}", title="Remove a rule", tip="Releases any requests that the rule is holding or delaying.", menu=FAULTS)
-    def remove_rule(self, rule_id: int) -> None:
-        """Remove a rule and release any requests that it is holding or delaying."""
-        self._rules.remove(rule_id)
+    def remove_rule(self, rule_id: int, *, disconnect: bool = False) -> None:
+        """Remove a rule and release any requests that it is holding or delaying.
+
+        :param disconnect: also close the connections on which the rule has dropped a request or response, so that their clients reconnect.
+            This also works for a rule that was already removed.
+        """
+        check_types(RuleRejected, int, rule_id=rule_id)
+        check_types(RuleRejected, bool, disconnect=disconnect)
+        self._rules.remove(rule_id, must_exist=not disconnect)
+        if disconnect:
+            for runner in self._supervisor.live_runners():
+                runner.close_silenced(rule_id)
 
     @command("Remove all rules", tip="Releases all held and delayed requests.", menu=FAULTS)
     def clear_rules(self) -> None:

@@ -142,6 +142,10 @@ class ProcessRunner:
         """Release a request that is held by a fault rule. If the process is paused, return without waiting."""
         self._call_and_wait("release", release)
 
+    def close_silenced(self, rule_id: int) -> None:
+        """Close the connections that a rule has silenced. If the process is paused, return without waiting."""
+        self._call_and_wait("close_silenced", rule_id)
+
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set the node's wall clock offset. If the process is paused, return without waiting."""
         self._call_and_wait("set_clock_offset", offset_ms)

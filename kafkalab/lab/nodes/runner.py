@@ -71,6 +71,9 @@ class Runner(Protocol):
     def release(self, release: Release) -> None:
         """Release a request that a fault rule is holding. Blocks until the request is released, unless the node is paused."""
 
+    def close_silenced(self, rule_id: int) -> None:
+        """Close the connections that a rule has silenced. Blocks until that is done, unless the node is paused."""
+
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set the node's wall clock offset. Blocks until the change takes effect, unless the node is paused."""
 

@@ -56,6 +56,7 @@ class RuleGate:
     """Applies fault rules to one node's broker and controller listeners.
 
     :param applications: returns the names of the applications that are connected to the node.
+    :param connections: returns the connections that the node has accepted.
     """
 
     def __init__(
@@ -65,6 +66,7 @@ class RuleGate:
         sink: TelemetrySink,
         states: Sequence[RuleState],
         applications: Callable[[], Iterable[str]] = tuple,
+        connections: Callable[[], Iterable[RuledConnection]] = tuple,
     ) -> None:
         self.referee: Referee | None = None
         """Decides which fault rule fires for a matching request. The result is passed to a callback on the node's thread. This attribute is
@@ -74,6 +76,7 @@ class RuleGate:
         self._clock = clock
         self._sink = sink
         self._applications = applications
+        self._connections = connections
         self._routers: list[tuple[Router, Services]] = []
         self._states: dict[int, RuleState] = {}
         self._live: dict[ApiKey, dict[int, Rule]] = {}
@@ -119,6 +122,12 @@ class RuleGate:
             request.handle(request.body)
         else:
             waiting.go_on()
+
+    def close_silenced(self, rule_id: int) -> None:
+        """Close the connections that a rule has silenced, so that their clients reconnect."""
+        for connection in list(self._connections()):
+            if connection.silenced_by_rule == rule_id:
+                connection.drop()
 
     def close(self) -> None:
         """Abandon all held and delayed requests when the node shuts down."""

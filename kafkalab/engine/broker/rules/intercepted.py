@@ -38,6 +38,8 @@ MESSAGE: Final = "This error was injected by a KafkaLab rule."
 class RuledConnection(ResponseChannel, Protocol):
     """The connection interface that fault rules need."""
 
+    silenced_by_rule: int
+
     @property
     def party(self) -> int | None: ...
 

@@ -47,8 +47,6 @@ def application_entries(cluster: ClusterModel) -> Iterator[Entry]:
         if cluster.notice is None or not _is_symptom_of_outage(cluster, problem):
             yield _entry(cluster, problem)
     for application in cluster.applications.values():
-        if (entry := _no_response(cluster, application)) is not None:
-            yield entry
         # With a status, the findings say whether an error matters.
         if application.status is None and cluster.notice is None and (entry := latest_error(cluster, application)) is not None:
             yield entry
@@ -135,7 +133,8 @@ def _actions(cluster: ClusterModel, application: Application | None, problem: Pr
         return own
     opening = NoticeAction(tr("Open {application}").format(application=application.label), "show", application.link)
     waiting = []
-    if problem.state and application.lag and all(action.action != "record" for action in own):
+    is_injected = finding is not None and explains(finding.kind).is_provoked
+    if problem.state and application.lag and not is_injected and all(action.action != "record" for action in own):
         waiting = [NoticeAction(tr("Show oldest waiting record"), "oldest_waiting", application.link)]
     leading = [*waiting, opening] if problem.state in ("stuck", "stopped") else [opening, *waiting]
     return (*direct, *leading, *_skipping(cluster, problem), *(action for action in own if action not in direct))
@@ -170,24 +169,6 @@ def finding_actions(cluster: ClusterModel, finding: Finding) -> tuple[NoticeActi
     if finding.lesson:
         actions.append(NoticeAction(tr("Open the lesson"), "lesson", link, finding.lesson))
     return tuple(actions)
-
-
-def _no_response(cluster: ClusterModel, application: Application) -> Entry | None:
-    for key in application.connections:
-        connection = cluster.connections.get(key)
-        if connection is not None and connection.level.silenced_by_rule >= 0:
-            cause = tr("Rule {rule} dropped a request or its response. The client receives no more responses until it reconnects.")
-            return Entry(
-                key=(application.name, "no response"),
-                rank=Rank.WARNING,
-                title=application.label,
-                headline=tr("This client is not receiving responses from {node}.").format(node=cluster.node_name(connection.node_id)),
-                cause=cause.format(rule=connection.level.silenced_by_rule),
-                label=tr("no response"),
-                actions=(NoticeAction(tr("Open {application}").format(application=application.label), "show", application.link),),
-                marked=frozenset({application.link}),
-            )
-    return None
 
 
 def latest_error(cluster: ClusterModel, application: Application) -> Entry | None:

@@ -17,8 +17,11 @@ LONG_REBALANCE_MS: Final = 10_000
 
 
 def group_entries(cluster: ClusterModel) -> Iterator[Entry]:
-    """Yield an entry for each group that is held up, unless a warning or an outage already says why."""
+    """Yield an entry for each group that is held up, unless a warning, a rule or an outage already says why."""
     explained = {finding.group for finding in cluster.findings if finding.is_warning and not finding.is_resolved}
+    for problem in cluster.problems:
+        if problem.state == "waiting":
+            explained.update(cluster.applications[problem.application].groups)
     for group in cluster.groups.values():
         if group.group_id in explained or group.is_orphaned:
             continue

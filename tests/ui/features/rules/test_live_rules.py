@@ -363,7 +363,7 @@ def test_a_client_is_shown_waiting_for_a_dropped_response(live: LiveWindow, name
         producer.produce(name, b"discarded")
         live.wait(lambda: in_flight() == 2)
         live.window.show_link(link)
-        live.wait(lambda: (shown := live.window.stage.diagnosis.shown) and "not receiving responses from broker 1" in shown.headline)
+        live.wait(lambda: (shown := live.window.stage.diagnosis.shown) and "no more responses from node 1" in shown.headline)
         live.context.show_page(RULES)
         (card,) = live.window.stage.tab.content().cards.values()
         assert card.hits.text() == "1 hit · 1 connection is still blocked"
