@@ -9,7 +9,7 @@ from enum import IntEnum
 from typing import Final, NamedTuple, get_args
 
 from kafkalab.analysis.findings.explanations import EXITS, EXPLANATIONS, State, explains
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import summary_name
 
@@ -57,16 +57,28 @@ class Problem(NamedTuple):
 
 def ranked_problems(summaries: Iterable[ApplicationSummary], findings: Iterable[Finding]) -> list[Problem]:
     """Return the current problems, worst first."""
-    return _ranked(summaries, [finding for finding in findings if not finding.is_resolved])
+    by_name = {summary.name: summary for summary in summaries}
+    return _ranked(by_name, [finding for finding in findings if not finding.is_resolved or _ended_at(by_name, finding)])
 
 
 def resolved_problems(findings: Iterable[Finding]) -> list[Problem]:
     """Group the resolved findings as they were grouped while they lasted."""
-    return _ranked((), [finding for finding in findings if finding.is_resolved])
+    return _ranked({}, [finding for finding in findings if finding.is_resolved])
 
 
-def _ranked(summaries: Iterable[ApplicationSummary], findings: Sequence[Finding]) -> list[Problem]:
-    by_name = {summary.name: summary for summary in summaries}
+def _ended_at(summaries: Mapping[str, ApplicationSummary], finding: Finding) -> bool:
+    """Whether a finding is a rejection that its application never got past. The finding expires, but it still explains the exit."""
+    summary = summaries.get(summary_name(finding.application, finding.group, summaries))
+    return summary is not None and _is_fatal(summary, finding) and last_exit_status(summary) not in _CLEAN_EXITS
+
+
+def _is_fatal(summary: ApplicationSummary, finding: Finding) -> bool:
+    if explains(finding.kind).at_exit != "rejection" or not summary.has_ended_before_work or not summary.is_certain:
+        return False
+    return finding.last_ms >= _last_instance(summary).started_ms
+
+
+def _ranked(by_name: Mapping[str, ApplicationSummary], findings: Sequence[Finding]) -> list[Problem]:
     owned: defaultdict[str, list[Finding]] = defaultdict(list)
     blamed = _odd_ones_out([finding for finding in findings if finding.other_application])
     for finding in findings:
@@ -129,14 +141,21 @@ def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State
         return "unproven" if summary.lag and not summary.is_certain and not summary.part_of else None
     if summary.status == "waiting":
         return "waiting" if _explanations("waiting", findings) else None
-    if summary.status != "exited":
-        return summary.status
+    return _exit_state(summary, findings) if summary.status == "exited" else summary.status
+
+
+def _exit_state(summary: ApplicationSummary, findings: Sequence[Finding]) -> State | None:
     exit_status = last_exit_status(summary)
     if exit_status is not None:
         return None if exit_status in _CLEAN_EXITS else "crashed"
     if any(finding.is_warning and explains(finding.kind).at_exit == "crash" for finding in findings):
         return "crashed"
-    return "vanished" if summary.has_abandoned_group and summary.lag else None
+    if any(_is_fatal(summary, finding) for finding in findings):
+        return "turned-away"
+    if summary.has_abandoned_group and summary.lag:
+        return "vanished"
+    has_finished = "joined" in summary.milestones and not summary.has_abandoned_group and not summary.lag
+    return "gone" if summary.was_service and not has_finished else None
 
 
 def _rank_of_state(summary: ApplicationSummary, state: State, findings: Sequence[Finding]) -> Rank:
@@ -144,9 +163,9 @@ def _rank_of_state(summary: ApplicationSummary, state: State, findings: Sequence
         # Without a process, only its connections are known to have closed.
         is_certain = all(instance.known_by == "process" for instance in summary.instances)
     else:
-        is_certain = summary.is_certain or state == "crashed"
+        is_certain = state == "crashed" or (summary.is_certain and state != "gone")
     if is_certain:
-        return Rank.WARNING if state in ("waiting", "falling-behind") else Rank.ERROR
+        return Rank.WARNING if state in ("waiting", "falling-behind", "turned-away") else Rank.ERROR
     return Rank.WARNING if any(map(_is_serious, findings)) else Rank.UNCERTAIN
 
 
@@ -154,4 +173,8 @@ def last_exit_status(summary: ApplicationSummary) -> int | None:
     """Return the exit status of the instance that ended last. None if it is unknown, or if an instance is running."""
     if summary.is_running or not summary.instances:
         return None
-    return max(summary.instances, key=lambda instance: instance.ended_ms or 0.0).exit_status
+    return _last_instance(summary).exit_status
+
+
+def _last_instance(summary: ApplicationSummary) -> InstanceSummary:
+    return max(summary.instances, key=lambda instance: instance.ended_ms or 0.0)

@@ -9,8 +9,11 @@ from typing import Final, get_args
 from kafkalab.analysis.applications.failures import dead_letter_topics
 from kafkalab.analysis.applications.identities import known_by
 from kafkalab.analysis.applications.state import Application, Instance, Progress, Reading, TrackedClient, Verdict, Writing
+from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
+from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.applications.wording import summary_lines
 from kafkalab.engine.capture.packing import CapturedConnection
+from kafkalab.engine.protocol.apis import ApiRole, apis_with
 from kafkalab.engine.telemetry.applications import (
     ApplicationSummary,
     ConsumerSummary,
@@ -21,11 +24,13 @@ from kafkalab.engine.telemetry.applications import (
     TopicReads,
     TopicWrites,
 )
+from kafkalab.engine.telemetry.identity import application_labels, is_built_in
 from kafkalab.engine.telemetry.levels import TopicKey
 from kafkalab.engine.telemetry.view import LevelView
 
 PARTITIONS_REPORTED_MAX: Final = 64
 LIBRARIES_REPORTED_MAX: Final = 3
+_ADMIN_APIS: Final = frozenset(apis_with(ApiRole.ADMIN))
 
 
 def summarize(
@@ -37,6 +42,7 @@ def summarize(
     groups = {consumer.group for instance in instances for consumer in instance.consumers} | {topic.group for topic in reads}
     libraries = {_library(client.connection, library_of) for client in application.clients() if client.connection is not None}
     reached = application.milestones | ({"rejected"} if any(topic.rejected for topic in writes) else set())
+    ended = _ended_program(application)
     return ApplicationSummary(
         name=application.name,
         status=verdict.status,
@@ -44,6 +50,8 @@ def summarize(
         is_certain=verdict.is_certain,
         is_lag_known=application.is_lag_known and not _may_hold_records(application, verdict),
         has_abandoned_group=_has_abandoned_group(application),
+        has_ended_before_work=ended is not None and not _has_begun_work(ended),
+        was_service=ended is not None and ended.last_ms - ended.started_ms >= STEADY_MS_MIN,
         library=", ".join(sorted(libraries - {""})[:LIBRARIES_REPORTED_MAX]),
         runs=application.separate_runs(),
         is_runs_exact=application.is_runs_exact,
@@ -71,6 +79,20 @@ def _may_hold_records(application: Application, verdict: Verdict) -> bool:
         return False
     partitions = (progress for reading in application.readings.values() for progress in reading.partitions.values())
     return any(progress.is_standalone and progress.usage.role.has_lag and progress.received is not None for progress in partitions)
+
+
+def _ended_program(application: Application) -> Instance | None:
+    """Return the last instance of an application that has ended, unless it is a command-line tool or a built-in client."""
+    if application.is_alive or is_tool_name(application_labels([application.name])[application.name]):
+        return None
+    if any(client.connection is not None and is_built_in(client.connection.software_name) for client in application.clients()):
+        return None
+    return max(application.instances, key=lambda instance: instance.last_ms)
+
+
+def _has_begun_work(instance: Instance) -> bool:
+    has_reached_work = not instance.milestones.isdisjoint(("assigned", "fetched", "committed", "acknowledged"))
+    return has_reached_work or instance.written_ms > 0 or not instance.apis.isdisjoint(_ADMIN_APIS) or not instance.is_seen_from_start
 
 
 def _has_abandoned_group(application: Application) -> bool:

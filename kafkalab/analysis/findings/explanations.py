@@ -10,11 +10,18 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.error_catalog import MEMBERSHIP_ERRORS
 
-State = Literal["failing", "stuck", "stopped", "waiting", "falling-behind", "unproven", "crashed", "vanished"]
-"""A status that is a problem. ``crashed`` and ``vanished`` are the two unclean forms of ``exited``: with a sign of an error, and without
-leaving the group. ``unproven`` is an uncertain ``ok`` while records wait. ``waiting`` is a problem only if a finding explains it.
+State = Literal["failing", "stuck", "stopped", "waiting", "falling-behind", "unproven", "crashed", "turned-away", "vanished", "gone"]
+"""A status that is a problem.
+
+``unproven`` is an uncertain ``ok`` while records wait. ``waiting`` is a problem only if a finding explains it. These are forms of
+``exited``:
+
+- ``crashed``: there is a sign of an error.
+- ``turned-away``: it ended after a rejection, before it had begun to work.
+- ``vanished``: it did not leave its group, and records wait.
+- ``gone``: it was a service, and nothing shows that it was meant to end.
 """
-EXITS: Final[tuple[State, ...]] = ("crashed", "vanished")
+EXITS: Final[tuple[State, ...]] = ("crashed", "turned-away", "vanished", "gone")
 
 
 class Explains(NamedTuple):

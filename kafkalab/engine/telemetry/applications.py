@@ -181,6 +181,12 @@ class ApplicationSummary(ByFields):
     """Whether the application has ended without leaving its group, as it does if it crashes or is killed. Static members and Kafka Streams
     never leave, so this is False for them.
     """
+    has_ended_before_work: bool = False
+    """Whether its last instance has ended without having been assigned a partition, read, written or sent an admin request."""
+    was_service: bool = False
+    """Whether its last instance has ended after running for longer than a script or a test does. This and ``has_ended_before_work`` are
+    False for command-line tools and built-in clients.
+    """
     library: str = ""
     """The client libraries with their versions; empty if unknown."""
     framework: str = ""

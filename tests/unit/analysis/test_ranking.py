@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.findings.kinds import DIAGNOSES
-from kafkalab.analysis.ranking import CAUSES, Rank, ranked_problems, worst_first
+from kafkalab.analysis.ranking import CAUSES, Problem, Rank, ranked_problems, worst_first
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary, TopicReads
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.testing.report import application_lines
@@ -62,6 +62,47 @@ def test_each_status_has_its_rank(status, certain, uncertain):
 )
 def test_only_an_unclean_exit_is_a_problem(ended, expected):
     assert ranks([ended]) == expected
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        pytest.param({}, [Rank.UNCERTAIN], id="producer"),
+        pytest.param({"milestones": ("joined",), "has_abandoned_group": True}, [Rank.UNCERTAIN], id="did not leave"),
+        pytest.param({"milestones": ("joined",), "lag": 1}, [Rank.UNCERTAIN], id="left, and records wait"),
+        pytest.param({"milestones": ("joined",)}, [], id="left, and nothing waits"),
+        pytest.param({"lag": 1, "exit_status": 130}, [], id="interrupted"),
+        pytest.param({"lag": 1, "has_abandoned_group": True}, [Rank.ERROR], id="killed"),
+    ],
+)
+def test_a_service_that_ends_without_an_explanation_is_uncertain(fields, expected):
+    assert ranks([exited(was_service=True, **fields)]) == expected
+
+
+@pytest.mark.parametrize("is_over", [False, True])
+@pytest.mark.parametrize(("exit_status", "state", "rank"), [(None, "turned-away", Rank.WARNING), (1, "crashed", Rank.ERROR)])
+def test_a_rejection_explains_an_exit_before_any_work_even_after_it_has_expired(is_over, exit_status, state, rank):
+    rejection = finding("rejected-request", severity="hint", is_over=is_over)
+    (problem,) = ranked_problems([exited(has_ended_before_work=True, exit_status=exit_status)], [rejection])
+    assert problem == Problem(rank, "billing", state, (rejection,))
+    assert problem.is_exit
+
+
+@pytest.mark.parametrize(
+    ("fields", "changes"),
+    [
+        pytest.param({"has_ended_before_work": False}, {}, id="it had worked"),
+        pytest.param({"exit_status": 0}, {}, id="it succeeded"),
+        pytest.param({"is_certain": False}, {}, id="it may connect again"),
+        pytest.param({}, {"last_ms": -1}, id="an earlier run"),
+        pytest.param({}, {"kind": "never-sent"}, id="no rejection"),
+        pytest.param({}, {"application": "shop"}, id="another application"),
+    ],
+)
+@pytest.mark.parametrize(("is_over", "expected"), [(False, [Rank.ADVICE]), (True, [])])
+def test_other_exits_are_not_blamed_on_a_rejection(fields, changes, is_over, expected):
+    hint = replace(finding("rejected-request", severity="hint", is_over=is_over), **changes)
+    assert ranks([exited(**{"has_ended_before_work": True} | fields)], [hint]) == expected
 
 
 def test_an_exit_at_a_bad_record_is_a_crash_although_the_consumer_was_closed():

@@ -111,12 +111,16 @@ def _state_label(application: Application, problem: Problem) -> str:
         return tr("crashed", "application")
     if problem.state == "unproven":
         return tr("possibly behind")
+    if problem.state == "turned-away":
+        return tr("failed to start")
     if problem.state == "vanished":
         return tr("exited abruptly") if problem.rank is Rank.ERROR else tr("disconnected")
     return application.shown_status().sign.word
 
 
 def _state_observation(application: Application, problem: Problem) -> str:
+    if problem.state == "gone":
+        return application.shown_status().reason + " " + tr("KafkaLab cannot tell whether it was stopped on purpose.")
     if problem.state != "vanished":
         return application.shown_status().reason
     waiting = trn("{n} record is waiting for it.", "{n} records are waiting for it.", application.lag or 0)

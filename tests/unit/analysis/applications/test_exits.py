@@ -1,0 +1,69 @@
+"""Tests for what a summary says about how far an application got before it ended."""
+
+import pytest
+
+from kafkalab.engine.protocol.apis import ApiKey
+from tests.unit.analysis.applications import world as worlds
+from tests.unit.analysis.findings.test_rejections import look_up
+from tests.unit.analysis.requests.rows import row_of
+
+
+def start(world):
+    """Send a first request on a connection that has only just opened."""
+    row = look_up()
+    row.origin = row.origin._replace(connection=row.connection._replace(wall_offset_ms=world.cluster.now_ms))
+    world.send(row)
+
+
+def list_groups(world):
+    world.send(row_of((ApiKey.LIST_GROUPS, 0, {}), {"groups": []}))
+
+
+def consume(world):
+    world.join()
+    world.work(1)
+
+
+@pytest.mark.parametrize(
+    ("work", "expected"),
+    [(start, True), (worlds.World.send_join, True), (consume, False), (worlds.World.produce, False), (list_groups, False)],
+)
+def test_reading_writing_and_administering_count_as_work(world, work, expected):
+    start(world)
+    work(world)
+    world.cluster.applications.by_name["billing.py"].latest.is_seen_from_start = True
+    world.run(1)
+    assert not world.summary.has_ended_before_work
+    world.exit()
+    world.run(1)
+    assert world.summary.has_ended_before_work is expected
+
+
+def test_a_process_that_was_seen_late_may_have_worked(world):
+    world.send(look_up())
+    world.exit()
+    world.run(1)
+    assert not world.summary.has_ended_before_work
+
+
+@pytest.mark.parametrize(("seconds", "expected"), [(59, False), (60, True)])
+def test_a_program_that_ran_for_a_minute_was_a_service(world, seconds, expected):
+    start(world)
+    world.run(seconds, lambda: start(world))
+    assert not world.summary.was_service
+    world.exit()
+    world.run(1)
+    assert world.summary.was_service is expected
+
+
+@pytest.mark.parametrize(("name", "software"), [("kcat", ""), ("billing.py", "kafkalab")])
+def test_tools_and_built_in_clients_end_when_the_user_is_done(world, monkeypatch, name, software):
+    monkeypatch.setitem(worlds.WHO, "application", name)
+    world.software = software
+    start(world)
+    world.cluster.applications.by_name[name].latest.connections.clear()
+    world.cluster.applications.mark_exited()
+    world.is_alive = False
+    world.cluster.applications.settle(world.cluster.now_ms)
+    assert world.cluster.applications.summaries[name].status == "exited"
+    assert not world.cluster.applications.summaries[name].has_ended_before_work
