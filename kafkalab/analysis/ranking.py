@@ -1,17 +1,23 @@
-"""Ranks the statuses and findings of applications. A status and the finding that explains it form one problem."""
+"""Decides how bad each problem is, and which comes first, for the app, the CLI and the HTTP API.
+
+A status and the findings that explain it form one problem.
+"""
 
 from __future__ import annotations
 
 import math
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from enum import IntEnum
-from typing import Final, NamedTuple, get_args
+from enum import IntEnum, auto
+from typing import Final, Literal, NamedTuple, get_args
 
+from kafkalab.analysis.error_catalog import is_transient
 from kafkalab.analysis.findings.explanations import EXITS, EXPLANATIONS, State, explains
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus
 from kafkalab.engine.telemetry.identity import summary_name
+from kafkalab.engine.telemetry.requests import GivenError
 
 
 class Rank(IntEnum):
@@ -26,6 +32,32 @@ class Rank(IntEnum):
     """It works, but could be better."""
 
 
+class Source(IntEnum):
+    """What a problem is about. Within a rank, this order puts causes before what may be their symptoms."""
+
+    CLUSTER = auto()
+    SERVICES = auto()
+    """Services beside the cluster, such as Kafka Connect."""
+    APPLICATIONS = auto()
+    GROUPS = auto()
+    DEAD_LETTERS = auto()
+    """Dead-letter topics in which records are arriving."""
+    RECORDS = auto()
+    IDLE_DEAD_LETTERS = auto()
+
+
+Trouble = Literal["registry-down", "start-blocked", "long-rebalance", "open-transaction", "rewind"]
+TROUBLE_RANKS: Final[Mapping[Trouble, Rank]] = {
+    "registry-down": Rank.ERROR,
+    "start-blocked": Rank.WARNING,
+    "long-rebalance": Rank.WARNING,
+    "open-transaction": Rank.WARNING,
+    "rewind": Rank.WARNING,
+}
+LEDGER_RANKS: Final = {"lost": Rank.ERROR, "duplicated": Rank.WARNING, "reordered": Rank.WARNING, "skipped": Rank.WARNING}
+"""Unknown delivery outcomes and repeated fetches are left out, because they are normal in Kafka."""
+UNPROVEN_MS: Final = 20_000
+"""How long records may wait before it is worth saying that a consumer has not shown that it keeps up. Every consumer starts that way."""
 DEAD_LETTERED: Final = "dead-lettered"
 CAUSES: Final[Mapping[State, Sequence[str]]] = {
     state: [kind for kind, explained in EXPLANATIONS.items() if state in explained.states] for state in get_args(State)
@@ -33,6 +65,16 @@ CAUSES: Final[Mapping[State, Sequence[str]]] = {
 """The kinds of finding that can explain each state, the most specific first."""
 _CLEAN_EXITS: Final = (0, 130, 143)
 """Success, and the exit statuses after Ctrl+C and SIGTERM."""
+_OUTAGE_ERRORS: Final = frozenset(
+    {
+        "NOT_ENOUGH_REPLICAS",
+        "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+        "LEADER_NOT_AVAILABLE",
+        "NOT_LEADER_OR_FOLLOWER",
+        "COORDINATOR_NOT_AVAILABLE",
+        "REQUEST_TIMED_OUT",
+    }
+)
 
 
 class Problem(NamedTuple):
@@ -54,9 +96,71 @@ class Problem(NamedTuple):
         """A key that stays the same while the problem lasts."""
         return self.application, "" if self.state else _cause_of(self.findings[0])
 
+    @property
+    def source(self) -> Source:
+        if self.state is None and self.findings[0].kind == DEAD_LETTERED:
+            return Source.DEAD_LETTERS
+        return Source.APPLICATIONS
+
+
+def position(rank: Rank, source: Source) -> tuple[Rank, Source]:
+    """Return the key by which every list of problems is sorted."""
+    if source is Source.RECORDS and rank is Rank.ERROR:
+        # Lost records may be why an application has failed, so they follow the outage that lost them.
+        return rank, Source.SERVICES
+    if source is Source.IDLE_DEAD_LETTERS:
+        # They can wait, whereas a consumer that may be dead cannot.
+        return max(rank, Rank.UNCERTAIN), source
+    return rank, source
+
+
+def status_rank(status: State | GroupCondition, *, is_certain: bool) -> Rank:
+    """Return the rank of an application's state, or of an attached group's status other than ``ok``."""
+    if status == "abandoned":
+        return Rank.ADVICE
+    if not is_certain:
+        return Rank.UNCERTAIN
+    return Rank.WARNING if status in ("waiting", "falling-behind", "turned-away") else Rank.ERROR
+
+
+def group_rank(status: GroupStatus | None) -> Rank | None:
+    """Return the rank of an attached group, or None if all is well."""
+    return None if status is None or status.status == "ok" else status_rank(status.status, is_certain=status.is_certain)
+
+
+def ranked_groups(statuses: Mapping[str, GroupStatus]) -> dict[str, Rank]:
+    """Return the ranks of the attached groups that have a problem: worst first, then oldest first."""
+    ranks = {name: rank for name, status in statuses.items() if (rank := group_rank(status)) is not None}
+    return {name: ranks[name] for name in sorted(ranks, key=lambda name: (ranks[name], statuses[name].since_ms, name))}
+
+
+def outage_rank(*, has_stopped_work: bool) -> Rank:
+    return Rank.ERROR if has_stopped_work else Rank.WARNING
+
+
+def dead_letter_rank(*, is_handled: bool) -> Rank:
+    return Rank.ADVICE if is_handled else Rank.WARNING
+
+
+def error_rank(error: GivenError, *, has_status: bool) -> Rank:
+    """Return the rank of an application's latest error. If it has a status, its findings say whether the error matters."""
+    return Rank.ADVICE if has_status or is_transient(error) else Rank.WARNING
+
+
+def is_listed(problem: Problem, age_ms: float, outage: Rank | None) -> bool:
+    """Whether a problem gets an entry of its own. A young doubt does not, nor does a symptom of the current outage."""
+    if problem.state == "unproven" and age_ms < UNPROVEN_MS:
+        return False
+    if outage is None:
+        return True
+    if problem.findings:
+        return not all(finding.error in _OUTAGE_ERRORS for finding in problem.findings)
+    # A consumer counts as stuck only after it has had time to recover, so an outage in which work continues does not explain it.
+    return problem.rank is not Rank.UNCERTAIN or (problem.state == "stuck" and outage is not Rank.ERROR)
+
 
 def ranked_problems(summaries: Iterable[ApplicationSummary], findings: Iterable[Finding]) -> list[Problem]:
-    """Return the current problems, worst first."""
+    """Return the current problems: worst first, then those whose findings began first."""
     by_name = {summary.name: summary for summary in summaries}
     return _ranked(by_name, [finding for finding in findings if not finding.is_resolved or _ended_at(by_name, finding)])
 
@@ -86,13 +190,27 @@ def _ranked(by_name: Mapping[str, ApplicationSummary], findings: Sequence[Findin
     problems: list[Problem] = []
     for name in sorted({*by_name, *owned}):
         problems += _problems_of(name, by_name.get(name), owned[name])
-    return sorted(problems, key=lambda problem: problem.rank)
+    return sorted(problems, key=lambda problem: (position(problem.rank, problem.source), _began_ms(problem)))
+
+
+def _began_ms(problem: Problem) -> float:
+    return min((finding.first_ms for finding in problem.findings), default=math.inf)
+
+
+def ranked_findings(summaries: Iterable[ApplicationSummary], findings: Collection[Finding]) -> list[Finding]:
+    """Sort active findings in the order of their problems. Resolved findings follow: warnings first, then newest first."""
+    problems = ranked_problems(summaries, findings) if findings else []
+    active = [finding for problem in problems for finding in problem.findings if not finding.is_resolved]
+    resolved = (finding for finding in findings if finding.is_resolved)
+    return active + sorted(resolved, key=lambda finding: (not finding.is_warning, -finding.first_ms))
 
 
 def worst_first(summaries: Collection[ApplicationSummary], findings: Iterable[Finding]) -> list[ApplicationSummary]:
-    """Sort applications by their worst problem. Those with equal ranks keep their order."""
-    ranks = {problem.application: problem.rank for problem in reversed(ranked_problems(summaries, findings))}
-    return sorted(summaries, key=lambda summary: ranks.get(summary.name, math.inf))
+    """Sort applications in the order of their first problems. Those without a problem follow, and keep their order."""
+    places: dict[str, int] = {}
+    for problem in ranked_problems(summaries, findings):
+        places.setdefault(problem.application, len(places))
+    return sorted(summaries, key=lambda summary: places.get(summary.name, math.inf))
 
 
 def _odd_ones_out(disagreements: Sequence[Finding]) -> dict[tuple[str, ...], str]:
@@ -137,11 +255,16 @@ def _cause_of(finding: Finding) -> str:
 
 def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State | None:
     if summary.status == "ok":
-        # The status of clients that cannot be told apart is never certain.
-        return "unproven" if summary.lag and not summary.is_certain and not summary.part_of else None
+        return "unproven" if is_unproven(summary) else None
     if summary.status == "waiting":
         return "waiting" if _explanations("waiting", findings) else None
     return _exit_state(summary, findings) if summary.status == "exited" else summary.status
+
+
+def is_unproven(summary: ApplicationSummary) -> bool:
+    """Whether records wait for an application that has not shown that it keeps up."""
+    # The status of clients that cannot be told apart is never certain.
+    return summary.status == "ok" and bool(summary.lag) and not summary.is_certain and not summary.part_of
 
 
 def _exit_state(summary: ApplicationSummary, findings: Sequence[Finding]) -> State | None:
@@ -164,9 +287,8 @@ def _rank_of_state(summary: ApplicationSummary, state: State, findings: Sequence
         is_certain = all(instance.known_by == "process" for instance in summary.instances)
     else:
         is_certain = state == "crashed" or (summary.is_certain and state != "gone")
-    if is_certain:
-        return Rank.WARNING if state in ("waiting", "falling-behind", "turned-away") else Rank.ERROR
-    return Rank.WARNING if any(map(_is_serious, findings)) else Rank.UNCERTAIN
+    rank = status_rank(state, is_certain=is_certain)
+    return min(rank, Rank.WARNING) if any(map(_is_serious, findings)) else rank
 
 
 def last_exit_status(summary: ApplicationSummary) -> int | None:

@@ -14,6 +14,7 @@ from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.findings.sampling import Sampler, Seen
 from kafkalab.analysis.findings.schema_catalog import SchemaCatalog
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.ranking import ranked_findings
 from kafkalab.compat.modules import logger_name
 from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.events import Event
@@ -101,13 +102,12 @@ class Examiner:
         self.applications.take_causes([cause for diagnosis in self._diagnoses for cause in diagnosis.causes()], now_ms)
 
     def findings(self, kind: str | None = None) -> list[Finding]:
-        """Return one finding per root cause, sorted by status (active first), then severity (warnings first), then time (newest first).
+        """Return one finding per root cause, most urgent first.
 
         :param kind: return only findings of this kind, including any that are normally hidden as symptoms of another finding.
         """
         found = (finding for diagnosis in self._diagnoses if kind in (None, diagnosis.kind) for finding in diagnosis.findings.values())
-        roots = root_causes(found)
-        return sorted(roots, key=lambda finding: (finding.is_over, not finding.is_warning, -finding.first_ms))
+        return ranked_findings(self.applications.summaries.values(), root_causes(found))
 
     def cut_kinds(self) -> list[str]:
         """Return the kinds of which findings were dropped, because there were too many."""

@@ -24,7 +24,7 @@ class ClientFindings(CapturedRequests):
     def findings(
         self, client: str | None = None, group: str | None = None, kind: str | None = None, app: str | None = None
     ) -> Listing[Finding]:
-        """Return current and past findings (detected client problems). Active findings are listed first, and warnings come before hints.
+        """Return current and past findings (detected client problems). Active findings are listed first, in the same order as in the app.
 
         :param client: a client id.
         :param kind: the kind of finding to return, such as ``max-poll-interval``. If set, the result also includes findings that are

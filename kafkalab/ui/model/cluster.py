@@ -11,7 +11,7 @@ from dataclasses import replace
 from operator import attrgetter, methodcaller
 from typing import Final
 
-from kafkalab.analysis.ranking import Problem, Rank, ranked_problems
+from kafkalab.analysis.ranking import Problem, Rank, outage_rank, ranked_problems
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.analysis.wording import WORDINGS
 from kafkalab.analysis.wording.zookeeper import hexadecimal
@@ -762,7 +762,7 @@ class ClusterModel:
             return None
         has_failing_writes = below_min_isr(self.topics, {each for each in self.under_replicated if not self.topics[each.topic].internal})
         has_stopped_work = has_failing_writes or Tone.ERROR in (self.notice.tone, HEALTH_SIGNS[self.health.level].tone)
-        return Rank.ERROR if has_stopped_work else Rank.WARNING
+        return outage_rank(has_stopped_work=bool(has_stopped_work))
 
     @property
     def _is_overloaded(self) -> bool:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import Rank, ranked_groups
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HEALTH_SIGNS, HealthLevel
 from kafkalab.ui.model.ranking.entry import FINDINGS, RANK_SIGNS, RankSign
-from kafkalab.ui.model.state.group_statuses import problem_sign, rank_of
+from kafkalab.ui.model.state.group_statuses import problem_sign
 
 
 class ShownHealth(NamedTuple):
@@ -25,7 +25,7 @@ def shown_health(cluster: ClusterModel) -> ShownHealth:
     own = HEALTH_SIGNS[health.level]
     sign = RANK_SIGNS[Rank.ERROR] if cluster.outage_rank is Rank.ERROR else RankSign(own.glyph, own.tone)
     statuses = cluster.group_tracker.statuses.by_group
-    ranks = {name: rank for name, status in statuses.items() if name in cluster.groups and (rank := rank_of(status)) is not None}
+    ranks = ranked_groups({name: status for name, status in statuses.items() if name in cluster.groups})
     worst = min(ranks.values(), default=Rank.ADVICE)
     if health.level is not HealthLevel.HEALTHY or worst is Rank.ADVICE:
         return ShownHealth(sign, health.text, health.link)

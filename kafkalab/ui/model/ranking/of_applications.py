@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from kafkalab.analysis.error_catalog import is_transient
 from kafkalab.analysis.findings.explanations import explains
-from kafkalab.analysis.ranking import DEAD_LETTERED, Problem, Rank, last_exit_status
+from kafkalab.analysis.ranking import Problem, Rank, Source, error_rank, is_listed, last_exit_status
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
@@ -21,43 +20,20 @@ from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.why import ErrorOf
 
 ERROR_IS_NEW_MS: Final = 60_000.0
-UNPROVEN_MS: Final = 20_000
-"""How long records may wait before it is worth saying that a consumer has not shown that it keeps up. Every consumer starts that way."""
 _SCHEMA_KINDS: Final = ("rejected-schema", "invalid-schema-accepted", "unknown-schema-id", "record-without-schema")
 _MISSPELLED: Final = "topic-by-typo"
-_OUTAGE_ERRORS: Final = frozenset(
-    {
-        "NOT_ENOUGH_REPLICAS",
-        "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
-        "LEADER_NOT_AVAILABLE",
-        "NOT_LEADER_OR_FOLLOWER",
-        "COORDINATOR_NOT_AVAILABLE",
-        "REQUEST_TIMED_OUT",
-    }
-)
 
 
 def application_entries(cluster: ClusterModel) -> Iterator[Entry]:
     """Yield an entry for each problem that is not a symptom of an outage. Dead letters are left to their topic's entry."""
     for problem in cluster.problems:
-        if not problem.state and problem.findings[0].kind == DEAD_LETTERED:
-            continue
-        if problem.state == "unproven" and cluster.now_ms - cluster.episodes.since_ms(problem) < UNPROVEN_MS:
-            continue
-        if cluster.notice is None or not _is_symptom_of_outage(cluster, problem):
+        age_ms = cluster.now_ms - cluster.episodes.since_ms(problem)
+        if problem.source is Source.APPLICATIONS and is_listed(problem, age_ms, cluster.outage_rank):
             yield _entry(cluster, problem)
     for application in cluster.applications.values():
         # With a status, the findings say whether an error matters.
         if application.status is None and cluster.notice is None and (entry := latest_error(cluster, application)) is not None:
             yield entry
-
-
-def _is_symptom_of_outage(cluster: ClusterModel, problem: Problem) -> bool:
-    if not problem.findings:
-        # A consumer counts as stuck only after it has had time to recover, so an outage in which work continues does not explain it.
-        is_unexplained = problem.state == "stuck" and cluster.outage_rank is not Rank.ERROR
-        return problem.rank is Rank.UNCERTAIN and not is_unexplained
-    return all(finding.error in _OUTAGE_ERRORS for finding in problem.findings)
 
 
 def _entry(cluster: ClusterModel, problem: Problem) -> Entry:
@@ -109,8 +85,6 @@ def _state_label(application: Application, problem: Problem) -> str:
         if not any(finding.is_warning for finding in problem.findings):
             return tr("exit status {status}").format(status=last_exit_status(application.summary))
         return tr("crashed", "application")
-    if problem.state == "unproven":
-        return tr("possibly behind")
     if problem.state == "turned-away":
         return tr("failed to start")
     if problem.state == "vanished":
@@ -183,7 +157,7 @@ def latest_error(cluster: ClusterModel, application: Application) -> Entry | Non
     given = error.given
     return Entry(
         key=(application.name, "error"),
-        rank=Rank.ADVICE if is_transient(given) or application.status is not None else Rank.WARNING,
+        rank=error_rank(given, has_status=application.status is not None),
         title=application.label,
         headline=error_words(given),
         cause=advice_of(given),

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import TROUBLE_RANKS, outage_rank
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group, Node, Topic
@@ -30,7 +30,7 @@ def cluster_entries(cluster: ClusterModel) -> Iterator[Entry]:
         page = Link.place(SCHEMAS)
         yield Entry(
             key=SCHEMAS,
-            rank=Rank.ERROR,
+            rank=TROUBLE_RANKS["registry-down"],
             title=tr("Schema registry"),
             headline=tr("The schema registry is not running."),
             cause=tr_message(cluster.schema_registry.failure),
@@ -75,7 +75,7 @@ def _polled_outage(cluster: ClusterModel) -> Entry | None:
     has_stopped_work = cluster.leaderless or below_min_isr(cluster.topics, lacking)
     return Entry(
         key=OUTAGE,
-        rank=Rank.ERROR if has_stopped_work else Rank.WARNING,
+        rank=outage_rank(has_stopped_work=bool(has_stopped_work)),
         title=tr("Cluster"),
         headline=" ".join(sentences),
         marked=frozenset({Link.cluster()}),
@@ -98,7 +98,7 @@ def loss_words(episode: OutageEpisode) -> str:
 def _blocked_start(node: Node) -> Entry:
     return Entry(
         key=node.link,
-        rank=Rank.WARNING,
+        rank=TROUBLE_RANKS["start-blocked"],
         title=node.title,
         headline=node_state_words(node),
         cause=node.obstacle,
@@ -136,7 +136,7 @@ def _at_node(cluster: ClusterModel, outage: Entry, node: Node) -> Entry | None:
 
 def _at_topic(outage: Entry, topic: Topic) -> Entry | None:
     partitions = topic.sorted_partitions
-    rank = Rank.WARNING
+    rank = outage_rank(has_stopped_work=False)
     if hit := [partition for partition in partitions if partition.is_leaderless]:
         headline = trn(
             "{n} partition has no leader, so writes to it are blocked.",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import TROUBLE_RANKS, Rank, group_rank, ranked_groups
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind
 from kafkalab.ui.language import tr, tr_message, translatable, trn
@@ -14,7 +14,7 @@ from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.freshness import known_until_ms
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
-from kafkalab.ui.model.state.group_statuses import problem_sign, rank_of
+from kafkalab.ui.model.state.group_statuses import problem_sign
 from kafkalab.ui.theme.formats import format_clock_second, format_offset, format_span
 
 _CERTAIN: Final = {
@@ -34,23 +34,17 @@ _UNCERTAIN: Final = {
 
 
 def status_entries(cluster: ClusterModel) -> list[Entry]:
-    """Return an entry for each group with a problem, the oldest first, and then one for each group whose offsets moved backward."""
-    statuses = []
-    rewinds = []
-    for group_id, status in cluster.group_tracker.statuses.by_group.items():
-        if (group := cluster.groups.get(group_id)) is None:
-            continue
-        if (rank := rank_of(status)) is not None:
-            statuses.append(_status_entry(cluster, group, status, rank))
-        if status.rewind is not None:
-            rewinds.append(_rewind_entry(cluster, group, status.rewind))
-    return sorted(statuses, key=lambda entry: (entry.since_ms, entry.title)) + rewinds
+    """Return an entry for each group with a problem, and then one for each group whose offsets moved backward."""
+    groups = cluster.groups
+    statuses = {name: status for name, status in cluster.group_tracker.statuses.by_group.items() if name in groups}
+    entries = [_status_entry(cluster, groups[name], statuses[name], rank) for name, rank in ranked_groups(statuses).items()]
+    return entries + [_rewind_entry(cluster, groups[name], status.rewind) for name, status in statuses.items() if status.rewind is not None]
 
 
 def resolved_statuses(cluster: ClusterModel) -> Iterator[Resolved]:
     for past in cluster.group_tracker.statuses.past:
         status = past.status
-        rank = rank_of(status)
+        rank = group_rank(status)
         if rank is not None:
             key = (past.group_id, status.since_ms, past.until_ms)
             yield Resolved(key, rank, status.since_ms, past.until_ms, _headline(past.group_id, status), past.worst_ms)
@@ -120,7 +114,7 @@ def _rewind_entry(cluster: ClusterModel, group: Group, rewind: Rewind) -> Entry:
     )
     return Entry(
         key=(group.link, "rewind"),
-        rank=Rank.WARNING,
+        rank=TROUBLE_RANKS["rewind"],
         title=group.group_id,
         headline=text.format(
             group=group.group_id, partition=partition, old=format_offset(rewind.old_offset), new=format_offset(rewind.new_offset)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import TROUBLE_RANKS
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group, Partition
@@ -36,7 +36,7 @@ def _long_rebalance(cluster: ClusterModel, group: Group) -> Entry:
     span = format_span(cluster.now_ms - group.rebalance_began_ms)
     return Entry(
         key=group.link,
-        rank=Rank.WARNING,
+        rank=TROUBLE_RANKS["long-rebalance"],
         title=group.group_id,
         headline=tr("{group} has been rebalancing for {span}.").format(group=group.group_id, span=span),
         cause=tr_message(group.cause),
@@ -74,7 +74,7 @@ def _open_transaction(cluster: ClusterModel, group: Group, partition: Partition)
     )
     return Entry(
         key=group.link,
-        rank=Rank.WARNING,
+        rank=TROUBLE_RANKS["open-transaction"],
         title=group.group_id,
         headline=tr("{group} is blocked by an open transaction.").format(group=group.group_id),
         cause=cause,

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Hashable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
 from copy import copy
 from dataclasses import replace
+from operator import itemgetter
 from typing import NamedTuple
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import Rank, Source, position
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.listings.findings import of_group
@@ -84,6 +85,7 @@ class RankedList:
             if entry.rank is not Rank.ADVICE or shows_advice:
                 worded = (self._worded_for(entry, link) for link in links)
                 found.append(next(filter(None, worded), None))
+        # An outage can have a lower rank on the page of an item that it barely affects.
         return sorted(filter(None, found), key=lambda entry: entry.rank)
 
     def report(self, source: str, entries: Sequence[Entry]) -> None:
@@ -115,26 +117,26 @@ class RankedList:
         if self._built_for == state:
             return
         self._built_for = state
-        found = () if self.is_hidden else (entry for entry in self._collect() if not self._is_dismissed(entry))
-        self._entries = sorted(found, key=lambda entry: entry.rank)
+        collected = () if self.is_hidden else self._collect()
+        placed = [(position(entry.rank, source), entry) for source, entries in collected for entry in entries]
+        self._entries = [entry for _, entry in sorted(placed, key=itemgetter(0)) if not self._is_dismissed(entry)]
         self._marks = {}
         for entry in self._entries:
             if entry.rank is not Rank.ADVICE:
                 for link in entry.marked:
                     self._marks.setdefault(link, entry)
 
-    def _collect(self) -> Iterator[Entry]:
+    def _collect(self) -> Iterator[tuple[Source, Iterable[Entry]]]:
         cluster = self._cluster
-        yield from cluster_entries(cluster)
-        records = list(ledger_entries(cluster))
-        yield from (entry for entry in records if entry.rank is Rank.ERROR)
+        yield Source.CLUSTER, cluster_entries(cluster)
+        yield Source.RECORDS, ledger_entries(cluster)
         for entries in self._reported.values():
-            yield from entries
-        yield from sorted(application_entries(cluster), key=lambda entry: entry.since_ms)
-        yield from status_entries(cluster)
-        yield from group_entries(cluster)
-        yield from dead_letter_entries(cluster, self.resent)
-        yield from (entry for entry in records if entry.rank is not Rank.ERROR)
+            yield Source.SERVICES, entries
+        yield Source.APPLICATIONS, application_entries(cluster)
+        yield Source.GROUPS, status_entries(cluster)
+        yield Source.GROUPS, group_entries(cluster)
+        for entry in dead_letter_entries(cluster, self.resent):
+            yield Source.DEAD_LETTERS if _is_growing(cluster, entry) else Source.IDLE_DEAD_LETTERS, [entry]
 
     def _is_dismissed(self, entry: Entry) -> bool:
         dismissal = self._dismissed.get(entry.key)
@@ -151,3 +153,10 @@ class RankedList:
         if not is_about and link.kind is LinkKind.GROUP and entry.findings:
             is_about = of_group(cluster, link.name) in entry.findings
         return entry if is_about else None
+
+
+def _is_growing(cluster: ClusterModel, dead_letters: Entry) -> bool:
+    """Whether records have lately arrived in the topic of a dead-letter entry."""
+    topics = (cluster.topics[link.name] for link in dead_letters.marked if link.kind is LinkKind.TOPIC)
+    has_traffic = any(partition.records.rate for topic in topics for partition in topic.partitions.values())
+    return has_traffic or any(not finding.is_resolved for finding in dead_letters.findings)

@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import Rank, group_rank
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, GroupStatusKey
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.language import translatable
@@ -50,22 +50,11 @@ class GroupStatuses:
             self._follow_problem(group_id, status, now_ms)
 
     def _follow_problem(self, group_id: str, status: GroupStatus | None, now_ms: float) -> None:
-        rank = rank_of(status)
+        rank = group_rank(status)
         if status is not None and rank in (Rank.ERROR, Rank.WARNING):
             self._problems[group_id] = PastStatus(group_id, status, 0.0, now_ms)
         elif rank is not Rank.UNCERTAIN and group_id in self._problems:
             self.past.append(self._problems.pop(group_id)._replace(until_ms=now_ms))
-
-
-def rank_of(status: GroupStatus | None) -> Rank | None:
-    """Return how bad a status is, or None if all is well."""
-    if status is None or status.status == "ok":
-        return None
-    if status.status == "abandoned":
-        return Rank.ADVICE
-    if not status.is_certain:
-        return Rank.UNCERTAIN
-    return Rank.WARNING if status.status == "falling-behind" else Rank.ERROR
 
 
 def problem_sign(status: GroupStatus | None) -> Sign | None:
