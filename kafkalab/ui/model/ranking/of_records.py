@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Final
 
 from kafkalab.analysis.dead_letters import is_dead_letter_name
-from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
+from kafkalab.analysis.ranking import DEAD_LETTERED, LEDGER_RANKS, dead_letter_rank
 from kafkalab.engine.telemetry.applications import ProducerSummary
 from kafkalab.engine.telemetry.ledger import GROUP_KINDS
 from kafkalab.ui.language import tr, trn
@@ -24,12 +23,9 @@ from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.model.why import CountOf
 from kafkalab.ui.theme.formats import join_names
 
-_RANKS: Final = {"lost": Rank.ERROR, "duplicated": Rank.WARNING, "reordered": Rank.WARNING, "skipped": Rank.WARNING}
-"""Unknown delivery outcomes and repeated fetches are left out, because they are normal in Kafka."""
-
 
 def ledger_entries(cluster: ClusterModel) -> Iterator[Entry]:
-    for kind in _RANKS:
+    for kind in LEDGER_RANKS:
         if (entry := ledger_entry(cluster, CountOf(kind, Scope()))) is not None:
             yield entry
 
@@ -56,7 +52,7 @@ def ledger_entry(cluster: ClusterModel, count: CountOf) -> Entry | None:
     label = tr(COUNTS[count.kind].name)
     return Entry(
         key=CountOf(count.kind, Scope()),
-        rank=_RANKS[count.kind],
+        rank=LEDGER_RANKS[count.kind],
         title=join_names(topics),
         headline=trouble_words(count.kind, total.value),
         cause=" ".join(filter(None, remarks)),
@@ -113,7 +109,7 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, held: RecordCount, resent
     failed = {Link.application(cluster.listed_name(finding.application, finding.group)) for finding in reports}
     return Entry(
         key=(DEAD_LETTERED, topic.name),
-        rank=Rank.ADVICE if is_handled else Rank.WARNING,
+        rank=dead_letter_rank(is_handled=is_handled),
         title=topic.name,
         headline=headline,
         cause=cause,
