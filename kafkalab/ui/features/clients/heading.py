@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import Rank, last_exit_status
 from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.features.clients.partitions import read_rows
 from kafkalab.ui.language import tr, trn
@@ -57,8 +57,7 @@ def application_heading(context: WindowContext) -> Heading:
         # This is the total of the tab's table. The application's lag is sampled at other times.
         lag = Lag(group.lag, is_offset_lag=True)
     facts = (
-        status_words(application, application.shown_status(is_hidden=context.hides_diagnoses), cluster.now_ms),
-        _exit_words(application),
+        *_status_facts(application, context.findings.status_of(application), cluster.now_ms),
         "" if lag is None else lag.words,
         "" if context.stage.tab.key in _GROUP_TABS else application.software,
         trn("{n} instance", "{n} instances", running) if running > 1 else "",
@@ -74,10 +73,13 @@ def application_heading(context: WindowContext) -> Heading:
     return Heading(application.label, facts, note, entries)
 
 
-def _exit_words(application: Application) -> str:
-    instances = () if application.summary is None or application.is_running else application.summary.instances
-    status = instances[-1].exit_status if instances else None
-    return "" if status is None else tr("exit status {status}").format(status=status)
+def _status_facts(application: Application, status: ShownStatus, now_ms: float) -> tuple[str, ...]:
+    """Return the status and the exit status. For an exit with no other explanation, these are the same."""
+    exit_status = None if application.summary is None else last_exit_status(application.summary)
+    exit_words = "" if exit_status is None else tr("exit status {status}").format(status=exit_status)
+    if status.sign.word == exit_words:
+        return status.sign.text, format_ago(now_ms - application.seen_ms)
+    return status_words(application, status, now_ms), exit_words
 
 
 def oldest_waiting(cluster: ClusterModel, application: Application) -> tuple[str, int, int] | None:

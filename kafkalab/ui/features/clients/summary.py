@@ -207,7 +207,7 @@ class SummaryPage(RosterPage):
 
     def _show_status(self, application: Application | None, group: Group | None) -> None:
         context = self._context
-        status = None if application is None else application.shown_status(is_hidden=context.hides_diagnoses)
+        status = None if application is None else context.findings.status_of(application)
         mark = None if application is None else context.findings.marks.get(application.link)
         # The banner describes a notable status.
         self.status.show_status(status if status and status.reason and not status.is_notable and mark is None else None)

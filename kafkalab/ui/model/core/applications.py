@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.ranking import is_unproven
 from kafkalab.analysis.remembered import RememberedApplication
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Status
 from kafkalab.engine.telemetry.levels import ConnectionKey
@@ -29,6 +30,8 @@ RESUMED_CHANGES_MIN: Final = 3
 HISTORY_SPAN_MS: Final = 300_000.0
 NOT_RUNNING: Final = Sign("○", translatable("not running"), Tone.MUTED)
 """The status of an application that is only remembered."""
+UNPROVEN: Final = Sign(UNCERTAIN_MARK, translatable("possibly behind"), Tone.MUTED)
+"""Shown instead of an uncertain ``ok`` while records wait."""
 
 
 @dataclass(slots=True)
@@ -83,7 +86,7 @@ class ShownStatus(NamedTuple):
     def is_notable(self) -> bool:
         """Whether the application is running but is not, or may not be, keeping up. A page with little room shows only such a status."""
         if not self.is_certain:
-            return self.sign not in (UNCERTAIN_SIGNS["ok"], UNCERTAIN_SIGNS["exited"])
+            return self.sign not in (UNPROVEN, UNCERTAIN_SIGNS["ok"], UNCERTAIN_SIGNS["exited"])
         return self.sign.is_problem or self.sign is STATUS_SIGNS["waiting"]
 
     @property
@@ -200,7 +203,7 @@ class Application:
         summary = self.summary
         if summary is not None and summary.status is not None and not is_hidden:
             signs = STATUS_SIGNS if summary.is_certain else UNCERTAIN_SIGNS
-            return ShownStatus(signs[summary.status], tr_message(summary.status_reason))
+            return ShownStatus(UNPROVEN if is_unproven(summary) else signs[summary.status], tr_message(summary.status_reason))
         if self.is_running:
             return ShownStatus(RUNNING)
         # Closed connections alone do not prove that the application has exited.

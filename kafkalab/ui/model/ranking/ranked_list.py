@@ -11,7 +11,9 @@ from typing import NamedTuple
 
 from kafkalab.analysis.ranking import Rank, Source, position
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.applications import Application, ShownStatus
 from kafkalab.ui.model.core.links import Link, LinkKind
+from kafkalab.ui.model.core.states import Sign
 from kafkalab.ui.model.listings.findings import of_group
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
 from kafkalab.ui.model.ranking.of_applications import application_entries
@@ -87,6 +89,12 @@ class RankedList:
                 found.append(next(filter(None, worded), None))
         # An outage can have a lower rank on the page of an item that it barely affects.
         return sorted(filter(None, found), key=lambda entry: entry.rank)
+
+    def status_of(self, application: Application) -> ShownStatus:
+        """Return an application's status in the words and color of the entry about that status, if there is one."""
+        status = application.shown_status(is_hidden=self.is_hidden)
+        entry = next((entry for entry in self.entries if entry.is_status and application.link in entry.marked), None)
+        return status if entry is None else status._replace(sign=Sign(entry.sign.glyph, entry.label, entry.sign.tone))
 
     def report(self, source: str, entries: Sequence[Entry]) -> None:
         """Replace the entries of a feature whose data is not in the model."""
