@@ -7,13 +7,14 @@ import pytest
 from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
-from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.findings import Deed, FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey
 from kafkalab.ui.features.findings.counter import FindingsCounter
 from kafkalab.ui.features.flow.caption import Subject
 from kafkalab.ui.features.flow.caption_order import captions_of
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.applications import UNPROVEN
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.ranking.entry import FINDINGS
@@ -265,3 +266,78 @@ def test_a_misspelled_topic_is_marked_and_leads_to_its_records(model, findings):
     tell(model, "ok", replace(finding("topic-by-typo", application="flights"), topic="clicks"))
     assert set(findings.marks) == {FLIGHTS, Link.topic("clicks")}
     assert findings.entries[0].actions[0].subject == ("clicks",)
+
+
+INJECTED = replace(
+    finding("injected-fault", application="flights"), severity="hint", deed=Deed("End the fault", "remove_rule", (("rule_id", 1),))
+)
+
+
+@pytest.mark.parametrize(("status", "symptoms"), [("waiting", ()), ("stuck", (replace(BAD_RECORD, kind="no-progress"),))])
+def test_an_injected_fault_is_one_entry_that_offers_to_end_it_and_points_at_no_record(model, findings, status, symptoms):
+    tell(model, status, *symptoms, INJECTED)
+    (entry,) = findings.entries
+    actions = [action.action for action in entry.actions]
+    assert entry.findings[0] == INJECTED
+    assert actions[0] == "fix"
+    assert not {"skip", "record", "oldest_waiting"} & set(actions)
+
+
+def test_a_rebalance_that_waits_for_a_rule_has_no_entry_of_its_own(model, findings):
+    group = model.groups["billing"]
+    group.state = "PreparingRebalance"
+    group.rebalance_began_ms = model.now_ms - 60_000
+    assert outline(findings) == [(Rank.WARNING, "billing")]
+    tell(model, "waiting", INJECTED)
+    model.applications["flights"].groups = ("billing",)
+    assert outline(findings) == [(Rank.WARNING, "flights")]
+
+
+def test_a_service_that_failed_to_start_is_a_warning_until_it_is_dismissed(model, findings):
+    rejection = replace(finding("rejected-request", application="flights", is_over=True), last_ms=model.now_ms)
+    tell(model, "exited", rejection, has_ended_before_work=True)
+    assert outline(findings) == [(Rank.WARNING, "flights")]
+    assert not findings.resolved()
+    findings.clear()
+    assert not findings.entries
+
+
+def test_dead_letters_follow_a_doubt_once_they_have_stopped_arriving(model, cluster, findings):
+    cluster.run(model, 2_000)
+    tell(model, "stopped", is_certain=False, dead_letter_topics=("orders",))
+    assert outline(findings) == [(Rank.WARNING, "orders"), (Rank.UNCERTAIN, "flights")]
+    for partition in model.topics["orders"].partitions.values():
+        partition.records.rate = 0.0
+    findings.invalidate()
+    assert outline(findings) == [(Rank.UNCERTAIN, "flights"), (Rank.WARNING, "orders")]
+
+
+@pytest.mark.parametrize(
+    ("status", "found", "fields"),
+    [
+        ("ok", (), {"is_certain": False}),
+        ("stuck", (finding("max-poll-interval", application="flights"),), {"is_certain": False}),
+        ("waiting", (INJECTED,), {}),
+        ("exited", (BAD_RECORD,), {}),
+        ("exited", (), {"has_abandoned_group": True}),
+        ("exited", (), {"was_service": True}),
+    ],
+)
+def test_the_page_of_an_application_repeats_its_mark(model, cluster, findings, status, found, fields):
+    tell(model, status, *found, **fields)
+    cluster.run(model, 21_000 if status == "ok" else 0)
+    mark = findings.marks[FLIGHTS]
+    sign = findings.status_of(model.applications["flights"]).sign
+    assert (sign.glyph, sign.word, sign.tone) == (mark.sign.glyph, mark.label, mark.sign.tone)
+
+
+def test_a_warning_that_is_not_about_the_status_leaves_the_status(model, findings):
+    tell(model, "ok", finding("keys-ignored", application="flights"))
+    assert findings.status_of(model.applications["flights"]).sign.tone is Tone.OK
+
+
+def test_waiting_records_are_never_called_possibly_ok(model, findings):
+    tell(model, "ok", is_certain=False)
+    status = model.applications["flights"].shown_status()
+    assert status.sign is UNPROVEN
+    assert not status.is_notable
