@@ -55,8 +55,8 @@ def with_library_note(case: Case, baseline_apis: frozenset[str]) -> Case:
 
 
 def without_topic_hints(findings: Iterable[Finding], setup: AuditSetup) -> tuple[Finding, ...]:
-    """Leave out the hints about topic settings that the audit's temporary cluster has chosen."""
-    hidden = {"acks-all-one-replica"}
+    """Leave out the hints about what the audit itself has chosen: its topic settings and its fault."""
+    hidden = {"acks-all-one-replica", "injected-fault"}
     sized_topics = {topic.name for topic in setup.options.topics if topic.partitions > 0}
     if not sized_topics or any(feed.topic not in sized_topics for feed in setup.feeds):
         hidden.add("no-partitions")
