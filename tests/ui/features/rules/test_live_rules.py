@@ -369,3 +369,17 @@ def test_a_client_is_shown_waiting_for_a_dropped_response(live: LiveWindow, name
         assert card.hits.text() == "1 hit · 1 connection is still blocked"
         producer.purge()
     live.wait(lambda: card.hits.text() == "1 hit · done")
+
+
+def test_ending_the_fault_lets_a_silenced_client_deliver(live: LiveWindow, name: str) -> None:
+    findings = live.context.findings
+    with Producer(settings(live, name)) as producer:
+        link = write_first(live, producer, name)
+        live.lab.add_rule(api="Produce", client=name, drop="request")
+        producer.produce(name, b"dropped")
+        live.wait(lambda: link in findings.marks)
+        live.context.take_notice_action(findings.marks[link].actions[0])
+        live.wait(lambda: not producer.flush(0))
+        assert live.lab.rules() == []
+        assert live.lab.describe().partition(name, 0).high_watermark == 2
+        live.wait(lambda: link not in findings.marks)
