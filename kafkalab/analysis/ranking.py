@@ -237,9 +237,14 @@ def _problems_of(name: str, summary: ApplicationSummary | None, findings: Sequen
 
 
 def _explanations(state: State, findings: Iterable[Finding]) -> list[Finding]:
-    """Return the findings that explain a state, the best first. A provoked finding cannot explain a warning that began before it."""
+    """Return the findings that explain a state, the best first.
+
+    A provoked finding cannot explain a warning that began before it. A doubt comes and goes, so it takes in advice only about a record.
+    """
     kinds = CAUSES[state]
     found = [finding for finding in findings if finding.kind in kinds]
+    if state == "unproven":
+        found = [finding for finding in found if finding.offset >= 0 or _is_serious(finding)]
     warned_ms = min((finding.first_ms for finding in found if finding.is_warning), default=math.inf)
     found = [finding for finding in found if not explains(finding.kind).is_provoked or finding.first_ms <= warned_ms]
     return sorted(found, key=lambda finding: (not _is_serious(finding), kinds.index(finding.kind)))
@@ -255,7 +260,9 @@ def _cause_of(finding: Finding) -> str:
 
 def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State | None:
     if summary.status == "ok":
-        return "unproven" if is_unproven(summary) else None
+        # A consumer that has never committed has no lag, although its handler may be blocked at a record.
+        may_be_blocked = not summary.is_certain and any(finding.offset >= 0 for finding in _explanations("unproven", findings))
+        return "unproven" if is_unproven(summary) or may_be_blocked else None
     if summary.status == "waiting":
         return "waiting" if _explanations("waiting", findings) else None
     return _exit_state(summary, findings) if summary.status == "exited" else summary.status

@@ -29,7 +29,7 @@ from tests.replays.run_file import Fault, LocalInputs, PolledInputs, RecordedRun
 KEPT_GAUGES: Final = frozenset(
     {
         *("BrokerKey", "ClosedConnectionKey", "ConnectionKey", "GroupKey", "GroupOffsetKey", "HeldKey", "InFlightKey", "LedgerEntriesKey"),
-        *("LedgerKey", "LinksKey", "OutlineKey", "PartitionKey", "ReplicaKey", "TopicKey", "TransactionKey"),
+        *("LedgerKey", "LinksKey", "OutlineKey", "PartitionKey", "ReplicaKey", "RulesKey", "TopicKey", "TransactionKey"),
     }
 )
 """The gauges that the judges read. The others would double the time of a replay."""

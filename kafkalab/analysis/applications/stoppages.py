@@ -84,7 +84,7 @@ class StoppageJudge:
     def _doubt(self, consumer: Consumer, reading: Reading, stalled: list[Progress], now_ms: float) -> str:
         """Return the harmless explanation that a consumer's fetches and writes allow, if any."""
         if not reading.is_shared and any(progress.may_be_at_first_record for progress in stalled):
-            return translatable("It has never committed there. Its handler may be blocked at its first records, or it may be busy or done.")
+            return translatable("Its handler may be blocked at its first records, or it may be busy or have finished.")
         if not consumer.pace.topics[reading.topic].is_commit:
             return translatable("Only its fetches show its progress, so it may also be busy, or have paused or finished.")
         if not any(self._holds_records(consumer, progress, now_ms) for progress in stalled):

@@ -68,7 +68,7 @@ class Workload:
         for future in admin.create_topics(topics).values():
             future.result()
         producer = Producer(self._config)
-        for name, age_s in (("abandoned", 3 * 86_400), ("hung", 600), ("idle", 600)):
+        for name, age_s in (("abandoned", 3 * 86_400), ("hung", 2 * 86_400), ("idle", 600)):
             for number in range(20):
                 producer.produce(name, b"{}", partition=number % 2, timestamp=int((time.time() - age_s) * 1000))
         assert producer.flush(60) == 0

@@ -131,11 +131,16 @@ class _TopicJudge:
             return None
         waits = [place.wait for place in late if place.wait is not None]
         doubt = _NEVER_COMMITTED if all(place.is_assumed for place in late) else ""
-        stall = judge_stall(self._pace.rhythm, waits, has_proof=any(self._clues(place).is_adjacent for place in late), doubt=doubt)
+        stall = judge_stall(self._pace.rhythm, waits, has_proof=any(map(self._has_proof, late)), doubt=doubt)
         if stall is None:
             return None
         stalled = sum(place.wait is not None and place.wait.is_stalled for place in self._topic.places.values())
         return replace(self._at(late, "stuck", stall.doubt), other_partitions=max(0, stalled - 1))
+
+    def _has_proof(self, place: Place) -> bool:
+        """Whether the next record is unusual, or was older at the first look than any commit interval explains."""
+        is_ancient = place.wait is not None and place.wait.is_stalled and _age_ms(place, place.since_ms) >= ABANDONED_MS
+        return is_ancient or self._clues(place).is_adjacent
 
     def _blocked(self) -> GroupStatus | None:
         """Report the partition in which an open transaction has kept the group's members waiting longest."""

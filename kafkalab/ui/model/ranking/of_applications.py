@@ -49,7 +49,7 @@ def _entry(cluster: ClusterModel, problem: Problem) -> Entry:
         if finding is None or (problem.is_exit and explains(finding.kind).at_exit == "sequel"):
             texts = [observation]
             cause = tr("Check its log, and start it again.") if problem.is_exit else ""
-        elif problem.rank is Rank.UNCERTAIN and not application.shown_status().is_certain:
+        elif problem.rank is Rank.UNCERTAIN and not application.shown_status().is_certain and problem.state != "unproven":
             texts[0] = observation
         if problem.is_exit:
             events = application.runs
@@ -85,6 +85,8 @@ def _state_label(application: Application, problem: Problem) -> str:
         if not any(finding.is_warning for finding in problem.findings):
             return tr("exit status {status}").format(status=last_exit_status(application.summary))
         return tr("crashed", "application")
+    if problem.state == "unproven" and not application.lag:
+        return tr("possibly blocked")
     if problem.state == "turned-away":
         return tr("failed to start")
     if problem.state == "vanished":

@@ -14,20 +14,23 @@ from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.freshness import known_until_ms
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
+from kafkalab.ui.model.ranking.of_groups import open_transaction_entry
 from kafkalab.ui.model.state.group_statuses import problem_sign
 from kafkalab.ui.theme.formats import format_clock_second, format_offset, format_span
 
 _CERTAIN: Final = {
-    "stuck": translatable("{group} is stuck at offset {offset} of {partition}."),
+    "stuck": translatable("{group} is stuck, and has not committed past offset {offset} of {partition}."),
     "stopped": translatable("{group} has stopped at offset {offset} of {partition}, and records are waiting."),
     "rebalancing": translatable("{group} keeps rebalancing, and does not get past offset {offset} of {partition}."),
+    "waiting": translatable("{group} is blocked by an open transaction."),
     "falling-behind": translatable("{group} is falling behind on {topic}."),
     "abandoned": translatable("{group} looks abandoned."),
 }
 _UNCERTAIN: Final = {
-    "stuck": translatable("{group} may be stuck at offset {offset} of {partition}."),
+    "stuck": translatable("{group} may be stuck, and has not committed past offset {offset} of {partition}."),
     "stopped": translatable("{group} has no member for {topic}, and records are waiting from offset {offset} of {partition}."),
     "rebalancing": translatable("{group} keeps rebalancing."),
+    "waiting": _CERTAIN["waiting"],
     "falling-behind": translatable("{group} may be falling behind on {topic}."),
     "abandoned": _CERTAIN["abandoned"],
 }
@@ -51,6 +54,9 @@ def resolved_statuses(cluster: ClusterModel) -> Iterator[Resolved]:
 
 
 def _status_entry(cluster: ClusterModel, group: Group, status: GroupStatus, rank: Rank) -> Entry:
+    partition = cluster.partition(status.topic, status.partition)
+    if status.status == "waiting" and partition is not None and status.record is not None:
+        return open_transaction_entry(cluster, group, partition, status.record.offset, status.since_ms)
     sign = problem_sign(status)
     oddity = "" if status.record is None else tr_message(status.record.oddity)
     sentences = (oddity, *_evidence(status, known_until_ms(cluster)), tr_message(status.doubt))
@@ -87,10 +93,8 @@ def _evidence(status: GroupStatus, now_ms: float) -> Iterator[str]:
         yield tr("KafkaLab saw it at work, but it now has no consumer for {topic}.").format(topic=status.topic)
     elif status.status == "rebalancing":
         yield tr("It has not stayed stable since {time}.").format(time=seen)
-    elif status.status == "falling-behind" and status.is_certain:
-        yield tr("It commits offsets, but records arrive faster than it processes them.")
     elif status.status == "falling-behind":
-        yield tr("It commits offsets, but its oldest waiting record was old at {time}, and its lag has not shrunk.").format(time=seen)
+        yield tr("It commits offsets, but records arrive faster than it processes them.")
     elif status.status == "abandoned":
         yield tr("It has no members, and the records after its offsets in {topic} are old or deleted.").format(topic=status.topic)
     if status.is_restarting:
@@ -99,7 +103,7 @@ def _evidence(status: GroupStatus, now_ms: float) -> Iterator[str]:
 
 def _waiting_offset(group: Group, status: GroupStatus) -> int | None:
     if status.record is not None:
-        return status.record.offset
+        return status.record.offset if status.record.odd_offset is None else status.record.odd_offset
     place = group.partitions.get(TopicPartition(status.topic, status.partition))
     return None if place is None or place.committed < 0 else place.committed
 

@@ -18,6 +18,9 @@ LONG_REBALANCE_MS: Final = 10_000
 
 def group_entries(cluster: ClusterModel) -> Iterator[Entry]:
     """Yield an entry for each group that is held up, unless a warning, a rule or an outage already says why."""
+    if cluster.attachment is not None:
+        # An attached cluster's groups have statuses instead.
+        return
     explained = {finding.group for finding in cluster.findings if finding.is_warning and not finding.is_resolved}
     for problem in cluster.problems:
         if problem.state == "waiting":
@@ -25,11 +28,10 @@ def group_entries(cluster: ClusterModel) -> Iterator[Entry]:
     for group in cluster.groups.values():
         if group.group_id in explained or group.is_orphaned:
             continue
-        # A polled state can be old, so an attached cluster's rebalances are judged with its offsets.
-        if cluster.attachment is None and group.is_rebalancing and 0 <= group.rebalance_began_ms <= cluster.now_ms - LONG_REBALANCE_MS:
+        if group.is_rebalancing and 0 <= group.rebalance_began_ms <= cluster.now_ms - LONG_REBALANCE_MS:
             yield _long_rebalance(cluster, group)
         elif group.members and (partition := _blocked_partition(cluster, group)) is not None:
-            yield _open_transaction(cluster, group, partition)
+            yield open_transaction_entry(cluster, group, partition, partition.last_stable_offset, partition.held_since_ms)
 
 
 def _long_rebalance(cluster: ClusterModel, group: Group) -> Entry:
@@ -55,13 +57,14 @@ def _blocked_partition(cluster: ClusterModel, group: Group) -> Partition | None:
     return None
 
 
-def _open_transaction(cluster: ClusterModel, group: Group, partition: Partition) -> Entry:
+def open_transaction_entry(cluster: ClusterModel, group: Group, partition: Partition, offset: int, first_seen_ms: float) -> Entry:
+    """Say which transaction blocks a group at ``offset``, and since when."""
     holder = cluster.transaction_of(partition)
     if holder is not None and holder.is_open and holder.started_ms >= 0:
         since_ms = float(holder.started_ms)
         text = tr("{transaction}, open since {time}, is blocking read_committed consumers of {partition} at offset {offset}.")
     else:
-        since_ms = partition.held_since_ms
+        since_ms = first_seen_ms
         text = tr(
             "{transaction} (first seen at {time}) is preventing read_committed consumers from reading {partition} from "
             "offset {offset} onward."
@@ -69,7 +72,7 @@ def _open_transaction(cluster: ClusterModel, group: Group, partition: Partition)
     cause = text.format(
         transaction=tr("A transaction") if holder is None else holder.transactional_id,
         partition=partition.topic_partition,
-        offset=format_offset(partition.last_stable_offset),
+        offset=format_offset(offset),
         time=format_clock_second(since_ms),
     )
     return Entry(

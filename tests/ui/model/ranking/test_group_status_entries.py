@@ -29,10 +29,11 @@ from kafkalab.ui.model.ranking.ranked_list import RankedList
 
 START_MS = 1_700_000_000_000
 WRITTEN_MS = START_MS - 600_000
+LONG_AGO_MS = START_MS - 2 * 86_400_000
 
 
-def batch(offsets: Sequence[int], **options: Any) -> bytes:
-    records = [Record(offset, WRITTEN_MS, None, b"{}", ()) for offset in offsets]
+def batch(offsets: Sequence[int], written_ms: int = WRITTEN_MS, malformed: int | None = None, **options: Any) -> bytes:
+    records = [Record(offset, written_ms, None, b"<order/>" if offset == malformed else b"{}", ()) for offset in offsets]
     return bytes(build_batch(records, base_offset=offsets[0], **options))
 
 
@@ -40,7 +41,9 @@ class Attached:
     """The group ``billing`` has committed offset 3 of 10. Every Fetch request gets ``data``."""
 
     def __init__(self, data: bytes, aborted_from: int | None = None, error: int = 0) -> None:
-        self.committed = 3
+        self.committed: int | None = 3
+        self.end = 10
+        self.stable_offset = -1
         self.member_id = "a"
         self.interval_ms = 10_000
         self.requests: list[Any] = []
@@ -67,7 +70,7 @@ class Attached:
                 topic_id="x", partitions=1, replication_factor=1, internal=False, min_insync_replicas=1, order=0
             ),
             lv.PartitionKey("orders", 0): lv.PartitionLevel(1, 0, 0, (1,), (1,)),
-            lv.ReplicaKey(1, "orders", 0): lv.ReplicaLevel(True, 0, 0, 10, 10, 0, 1),
+            lv.ReplicaKey(1, "orders", 0): lv.ReplicaLevel(True, 0, 0, self.end, self.end, 0, 1, last_stable_offset=self.stable_offset),
             lv.GroupKey("billing"): lv.GroupLevel(
                 coordinator_id=1,
                 state="Stable",
@@ -77,10 +80,10 @@ class Attached:
                 leader_id="",
                 members=(member,) if self.member_id else (),
             ),
-            lv.GroupOffsetKey("billing", "orders", 0): lv.GroupOffsetLevel(
-                offset=self.committed, leader_epoch=0, metadata="", commit_ms=-1
-            ),
         }
+        if self.committed is not None:
+            offset = lv.GroupOffsetLevel(offset=self.committed, leader_epoch=0, metadata="", commit_ms=-1)
+            levels[lv.GroupOffsetKey("billing", "orders", 0)] = offset
         for _ in range(rounds):
             self._hub.take_in((), levels, 0)
             read = {"billing": self._now_ms} if is_read else {}
@@ -97,18 +100,43 @@ class Attached:
 
 
 def test_a_stuck_group_is_marked_and_leads_to_its_record_with_one_fetch() -> None:
-    attached = Attached(batch(range(10)))
+    attached = Attached(batch(range(10), LONG_AGO_MS))
     assert attached.poll().ranks == [Rank.UNCERTAIN]
     assert attached.poll(20).ranks == [Rank.ERROR]
     entry = attached.findings.marks[Link.group("billing")]
     assert (entry.actions[0].action, entry.actions[0].subject) == ("record", ("orders", 0, 3))
-    assert entry.since_ms == WRITTEN_MS
+    assert entry.since_ms == LONG_AGO_MS
     assert shown_health(attached.model).link == Link.group("billing")
     assert attached.requests == [ApiKey.FETCH]
 
 
+def test_a_malformed_record_behind_the_committed_offset_is_the_one_that_is_shown() -> None:
+    entry = Attached(batch(range(10), malformed=5)).poll(20).findings.marks[Link.group("billing")]
+    assert entry.actions[0].subject == ("orders", 0, 5)
+    assert entry.rank is Rank.UNCERTAIN
+
+
+def test_a_group_that_an_open_transaction_blocks_has_one_warning(snapshot) -> None:
+    attached = Attached(b"")
+    attached.stable_offset = 3
+    assert attached.poll().ranks == []
+    assert attached.poll(2).ranks == [Rank.WARNING]
+    entry = attached.findings.marks[Link.group("billing")]
+    assert entry.since_ms == START_MS
+    assert entry.headline == snapshot
+
+
+def test_a_member_that_has_never_committed_is_doubted_at_the_first_new_record() -> None:
+    attached = Attached(batch(range(20), START_MS))
+    attached.committed = None
+    assert attached.poll(10).ranks == []
+    attached.end = 20
+    assert attached.poll(10).ranks == [Rank.UNCERTAIN]
+    assert attached.findings.marks[Link.group("billing")].actions[0].subject == ("orders", 0, 10)
+
+
 def test_rounds_that_did_not_read_the_group_are_no_evidence() -> None:
-    assert Attached(batch(range(10))).poll().poll(17, is_read=False).ranks == [Rank.UNCERTAIN]
+    assert Attached(batch(range(10), LONG_AGO_MS)).poll().poll(17, is_read=False).ranks == [Rank.UNCERTAIN]
 
 
 def test_a_crash_loop_is_seen_although_each_member_is_gone_by_the_next_regular_sample() -> None:
@@ -123,7 +151,7 @@ def test_a_crash_loop_is_seen_although_each_member_is_gone_by_the_next_regular_s
 
 
 def test_a_group_that_recovers_is_listed_as_resolved() -> None:
-    attached = Attached(batch(range(10))).poll(20)
+    attached = Attached(batch(range(10), LONG_AGO_MS)).poll(20)
     attached.committed = 10
     assert attached.poll().ranks == []
     assert [entry.rank for entry in attached.findings.resolved()] == [Rank.ERROR]

@@ -25,12 +25,15 @@ class Group:
 
     logs: list[list[int | None]] = field(default_factory=lambda: [[], []])
     done: list[int] = field(default_factory=lambda: [0, 0])
-    committed: list[int] = field(default_factory=lambda: [0, 0])
+    committed: list[int | None] = field(default_factory=lambda: [0, 0])
     state: str = "Stable"
     member: str = "a"
     second: int = 0
     disturbed_ms: float = 0.0
     is_denied: bool = False
+    odd: Position | None = None
+    open_from: int | None = None
+    """The first offset of an open transaction in the first partition."""
     lookups: int = 0
     members_interval_s: int = 0
     reads_wanted_members: bool = False
@@ -87,6 +90,8 @@ class Group:
             self._read_members()
         assert self.level is not None
         partitions = {number: PartitionSample(self.committed[number], range(len(log))) for number, log in enumerate(self.logs)}
+        if self.open_from is not None:
+            partitions[0] = PartitionSample(self.committed[0], range(self.open_from), has_open_transaction=True)
         topics = {"orders": TopicSample("id", partitions)}
         self.watch.observe("billing", GroupSample(self.now_ms, self.level, topics, self.disturbed_ms, self.members_ms))
         self.watch.take_lookups({position: self._look_up(position) for position in self.watch.wanted_positions()})
@@ -96,9 +101,13 @@ class Group:
         self.lookups += 1
         if self.is_denied:
             return Lookup(position.offset, is_denied=True)
-        log = self.logs[position.partition]
+        log = self.logs[position.partition][: self.open_from]
         offset = next((offset for offset in range(position.offset, len(log)) if log[offset] is not None), None)
-        return Lookup(len(log)) if offset is None else Lookup(offset, WaitingRecord(offset, log[offset]))
+        if offset is None:
+            return Lookup(len(log))
+        if self.odd is not None and self.odd.partition == position.partition:
+            return Lookup(offset, WaitingRecord(offset, log[offset], "It is odd.", self.odd.offset))
+        return Lookup(offset, WaitingRecord(offset, log[offset]))
 
 
 def verdict_of(status: GroupStatus) -> str:
@@ -310,8 +319,68 @@ def test_offsets_that_move_backward_are_reported_for_a_while(intervals_s: Sequen
 @every_interval
 def test_an_old_record_gives_an_uncertain_first_answer(intervals_s: Sequence[int]) -> None:
     group = with_old_records(600).run(lambda group: group.write(1), intervals_s)
-    assert group.verdicts == ["stuck?", "stuck"]
+    assert group.verdicts == ["stuck?"]
     assert group.last.since_ms == START_MS - 600_000
+
+
+@every_interval
+def test_a_record_that_is_older_than_any_commit_interval_makes_a_stall_certain(intervals_s: Sequence[int]) -> None:
+    assert with_old_records(86_400).run(lambda group: group.write(1), intervals_s).verdicts == ["stuck?", "stuck"]
+
+
+@pytest.mark.parametrize("attached_s", range(315, 600, 60))
+def test_a_sink_that_commits_every_five_minutes_is_never_certainly_stuck(attached_s: int) -> None:
+    def archiving(group: Group) -> None:
+        group.work(commit_s=300)
+        group.write(1)
+
+    group = Group()
+    while group.second < attached_s:
+        archiving(group)
+        group.second += 1
+    assert "stuck" not in group.run(archiving, (5,), until_s=1_800).verdicts
+    assert verdict_of(group.last) == "ok"
+
+
+@pytest.mark.parametrize(("odd_offset", "verdicts"), [(0, ["ok", "stuck"]), (5, ["ok", "stuck?"])])
+def test_the_partition_with_an_unusual_record_is_named(odd_offset: int, verdicts: list[str]) -> None:
+    group = Group(odd=Position("orders", 1, odd_offset))
+    group.write(10)
+    assert group.run(lambda group: None, (4,), until_s=100).verdicts == verdicts
+    assert (group.last.partition, group.last.record.odd_offset) == (1, odd_offset)
+
+
+@pytest.mark.parametrize(("committed", "verdicts"), [(10, ["ok", "waiting"]), (9, ["ok", "waiting"]), (12, ["ok"])])
+def test_an_open_transaction_blocks_a_group_at_the_last_stable_offset(committed: int, verdicts: list[str]) -> None:
+    """Offset 9 holds the marker of an earlier transaction. A group that is at offset 12 reads uncommitted records."""
+    group = Group(committed=[committed, 10], open_from=10)
+    group.write(10)
+    group.logs[0][9] = None
+    assert group.run(lambda group: group.logs[0].append(group.now_ms), (4,), until_s=60).verdicts == verdicts
+
+
+def test_a_short_transaction_blocks_nobody() -> None:
+    def transacting(group: Group) -> None:
+        if group.second % 10 == 0:
+            group.open_from = len(group.logs[0])
+            group.committed = [group.open_from, 0]
+        group.logs[0].append(group.now_ms)
+
+    assert Group().run(transacting, (4,), until_s=120).verdicts == ["ok"]
+
+
+@pytest.mark.parametrize(("arrivals", "verdicts"), [(1, ["ok", "stuck?"]), (0, ["ok"])])
+def test_a_member_without_a_committed_offset_is_doubted_once_new_records_wait(arrivals: int, verdicts: list[str]) -> None:
+    group = Group(committed=[None, None])
+    group.write(50)
+    assert group.run(lambda group: group.write(arrivals), (4,), until_s=600).verdicts == verdicts
+
+
+def test_a_first_commit_below_the_end_of_the_log_is_not_a_rewind() -> None:
+    group = Group(committed=[None, None], second=1)
+    group.write(500)
+    assert group.run(lambda group: group.work(rate=5), (4,), until_s=30).verdicts == ["ok"]
+    assert group.last.rewind is None
 
 
 @every_interval
@@ -331,8 +400,9 @@ def test_a_healthy_group_needs_hardly_any_lookups(intervals_s: Sequence[int]) ->
 
 
 def test_offsets_that_may_not_be_read_stay_uncertain_unless_the_log_grows() -> None:
-    group = with_old_records(600)
-    group.is_denied = True
+    group = Group(is_denied=True).run(healthy, (10,), until_s=100)
+    group.work(commit_s=1)
+    group.write(50)
     assert verdict_of(group.run(lambda group: None, (10,), until_s=400).last) == "stuck?"
     assert verdict_of(group.run(lambda group: group.write(1), (10,), until_s=500).last) == "stuck"
 
