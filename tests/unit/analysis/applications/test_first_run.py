@@ -17,6 +17,7 @@ JAVA = "apache-kafka-java"
 @pytest.fixture
 def new(world):
     world.diagnoses += [NeverCommits(world.cluster), NeverFetched(world.cluster)]
+    world.cluster.now_ms += 1
     return world
 
 
