@@ -21,6 +21,34 @@ class Deed(NamedTuple):
     arguments: tuple[tuple[str, str | int | bool], ...]
 
 
+class SkippedRange(NamedTuple):
+    """Consecutive offsets in one partition. ``end_offset`` is the offset after the last one."""
+
+    partition: int
+    start_offset: int
+    end_offset: int
+
+    @property
+    def records(self) -> int:
+        """The number of offsets."""
+        return self.end_offset - self.start_offset
+
+    def holds(self, partition: int, offset: int) -> bool:
+        """Whether a record is in the range."""
+        return partition == self.partition and self.start_offset <= offset < self.end_offset
+
+
+class SkippedRecords(NamedTuple):
+    """The records of a topic that a group has moved past, probably without processing them."""
+
+    topic_id: str
+    records: int
+    """The number of offsets, including those for which ``ranges`` has no room."""
+    ranges: tuple[SkippedRange, ...]
+    last_ms: float
+    """When the latest of them was found."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Finding:
     """A detected problem, either active or resolved. The title, text and advice retain their format strings, so that they can be
@@ -60,6 +88,8 @@ class Finding:
     """If two applications disagree, as about the partition of a key, the second one."""
     lesson: str = ""
     """The id of the lesson that explains the problem. Empty if there is none, and in recordings from version 1.1 and earlier."""
+    skipped: SkippedRecords | None = None
+    """The records of ``topic`` that ``group`` has skipped. They stay skipped after the finding is resolved, until the group reads them."""
 
     def __post_init__(self) -> None:
         # Derive the application name from the client id, because older recordings do not include the name.
