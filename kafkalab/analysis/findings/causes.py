@@ -9,6 +9,7 @@ from typing import Final
 
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.explanations import explains
+from kafkalab.analysis.findings.skipped import combined, with_skipped_words
 from kafkalab.engine.telemetry.findings import Finding
 
 SYMPTOM_DELAY_MS: Final = 15_000
@@ -24,7 +25,7 @@ def root_causes(findings: Iterable[Finding]) -> list[Finding]:
     for related in by_client.values():
         causes = [finding for finding in related if explains(finding.kind).symptoms]
         roots += _merged(finding for finding in related if not any(_hides(cause, finding) for cause in causes))
-    return roots
+    return list(map(with_skipped_words, roots))
 
 
 def _hides(cause: Finding, finding: Finding) -> bool:
@@ -50,5 +51,6 @@ def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
         key = (finding.kind, finding.subject, finding.group)
         first = kept.setdefault(key, finding)
         if first is not finding:
-            kept[key] = replace(first, other_client_ids=(*first.other_client_ids, finding.client_id))
+            skipped = combined(first.skipped, finding.skipped) if first.topic == finding.topic else first.skipped
+            kept[key] = replace(first, other_client_ids=(*first.other_client_ids, finding.client_id), skipped=skipped)
     return kept.values()

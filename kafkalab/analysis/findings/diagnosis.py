@@ -12,11 +12,12 @@ from kafkalab.analysis.findings.advice import adapted
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
+from kafkalab.analysis.findings.skipped import were_read_again
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, Severity
+from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, Severity, SkippedRecords
 
 EVERY_API: Final = tuple(API_SPECS)
 PROOFS_MAX: Final = 8
@@ -112,6 +113,7 @@ class ClientDiagnosis:
         verdict: Verdict | None = None,
         record: tuple[int, int] = (-1, -1),
         other_application: str = "",
+        skipped: SkippedRecords | None = None,
     ) -> None:
         """Create or update the finding for the given client and subject.
 
@@ -119,6 +121,7 @@ class ClientDiagnosis:
         :param since_ms: the time when the problem started. Pass this if the problem started before it was first reported.
         :param verdict: the status that the problem gives the application once the finding is a warning.
         :param record: the partition and offset of the record in ``topic`` that the text is about.
+        :param skipped: all the records that the group has skipped for this reason. Build it with ``skipped.added``.
         """
         cluster = self.cluster
         application = cluster.applications.by_name.get(client.application)
@@ -174,6 +177,7 @@ class ClientDiagnosis:
             offset=record[1],
             other_application=other_application,
             lesson=self.lesson,
+            skipped=skipped,
         )
 
     def causes(self) -> Iterator[tuple[str, Verdict]]:
@@ -198,7 +202,9 @@ class ClientDiagnosis:
         text = finding.text
         if finding.is_over:
             text = self._unresolved.pop(key, text)
-        if not finding.is_warning:
+        if finding.skipped is not None:
+            self._end(key, text)
+        elif not finding.is_warning:
             del self.findings[key]
         elif not finding.is_over or text is not finding.text:
             self._end(key, joined((text, translatable("This problem has been resolved.")), " "))
@@ -209,6 +215,10 @@ class ClientDiagnosis:
     def expire_stale(self) -> None:
         """Expire any finding that has not been reported again within ``lasts_ms``."""
         for key, finding in list(self.findings.items()):
+            if were_read_again(self.cluster, finding):
+                self.findings[key] = replace(finding, skipped=None)
+                self.resolve(*key)
+                continue
             if finding.is_over or not self.is_stale(finding):
                 continue
             if self.lasts_ms:
