@@ -11,9 +11,10 @@ from kafkalab.analysis.applications.suspects import Suspects
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
+from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.findings import Finding, SkippedRange
 from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.levels import GroupOffsetKey
 
@@ -61,6 +62,8 @@ class RecordDiagnosis(OutcomeDiagnosis):
 
     checks_later_fields: ClassVar[bool] = False
     """See :class:`Suspects`."""
+    reports_skips: ClassVar[bool] = False
+    """Whether the records that a finding is about are already committed, and so will not be delivered again."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
@@ -113,6 +116,14 @@ class RecordDiagnosis(OutcomeDiagnosis):
         )
         self._places[client, subject] = _Place(suspect, progress.done_offset, progress.known_lag)
         self._keep_basis((client, subject), reading, progress.session)
+        before = self.findings.get((client, subject))
+        skipped = None if before is None else before.skipped
+        if self.reports_skips and progress.received is not None:
+            # Without a single suspect, it may be any record of the last fetch.
+            offsets = range(progress.received.fetch_offset, progress.received.records_end) if offset is None else range(offset, offset + 1)
+            skipped = added(
+                self.cluster, before, reading.group, reading.topic, SkippedRange(progress.partition, offsets.start, offsets.stop)
+            )
         self.report(
             client,
             text,
@@ -125,6 +136,7 @@ class RecordDiagnosis(OutcomeDiagnosis):
             setting="" if advice else None,
             verdict=verdict,
             record=(-1, -1) if offset is None else (progress.partition, offset),
+            skipped=skipped,
         )
 
     def withdraw_outdated(self) -> None:

@@ -6,16 +6,18 @@ from dataclasses import replace
 from typing import ClassVar, Final, NamedTuple
 
 from kafkalab.analysis.applications.failures import failed_reading, holds_failures, note_letter, writes_dead_letters
-from kafkalab.analysis.applications.state import Application, Reading, Retry, Writing
+from kafkalab.analysis.applications.state import Application, Reading, Retry, Writing, entry
 from kafkalab.analysis.dead_letters import DeadLetter, Origin
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import listed
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
+from kafkalab.analysis.findings.skipped import added, without
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 
 LASTS_MS: Final = 300_000
 _CHECK_ERROR_HANDLER: Final = translatable(
@@ -104,29 +106,59 @@ class SkippedAfterRetries(OutcomeDiagnosis):
     title = translatable("Committed past a failing record")
     advice = translatable("Check the consumer's log for the error. To keep such records, send them to a dead-letter topic.")
     lasts_ms = LASTS_MS
+    REVISABLE_MAX: Final = 20
+    """How many of a finding's latest records can still turn out not to be skipped."""
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._reported: Recent[tuple[Client, str], Retry] = Recent(FINDINGS_PER_KIND_MAX)
+        self._reported: Recent[tuple[Client, str], dict[Origin, Retry]] = Recent(FINDINGS_PER_KIND_MAX)
 
     def review(self) -> None:
-        for key, retry in list(self._reported.items()):
-            # The dead letter was late, or the consumer has gone back to the record.
-            if retry.fate != "skipped":
+        for key, retries in list(self._reported.items()):
+            finding = self.findings.get(key)
+            if finding is None or finding.skipped is None:
                 del self._reported[key]
-                self.findings.pop(key, None)
-            elif (finding := self.findings.get(key)) is not None and finding.advice is not _CHECK_ERROR_HANDLER:
-                if writes_dead_letters(self.cluster.applications.by_name.get(finding.application)):
-                    self.findings[key] = replace(finding, advice=_CHECK_ERROR_HANDLER)
+            elif any(retry.fate != "skipped" for retry in retries.values()):
+                self._withdraw(key, finding.skipped)
+            elif finding.advice is not _CHECK_ERROR_HANDLER and self._writes_dead_letters(key[0]):
+                self.findings[key] = replace(finding, advice=_CHECK_ERROR_HANDLER)
         for application in self.cluster.applications.active:
             for place, retry in application.retries.items():
                 if retry.fate == "skipped" and not retry.is_reported and retry.last_ms > self.cleared_ms:
                     retry.is_reported = True
-                    self._report(application, place, retry)
+                    self._add(Client(application.name, retry.client_id), place, retry)
 
-    def _report(self, application: Application, place: Origin, retry: Retry) -> None:
+    def _writes_dead_letters(self, client: Client) -> bool:
+        return writes_dead_letters(self.cluster.applications.by_name.get(client.application))
+
+    def _add(self, client: Client, place: Origin, retry: Retry) -> None:
         assert place.partition is not None and place.offset is not None
-        client = Client(application.name, retry.client_id)
+        key = (client, place.topic)
+        record = SkippedRange(place.partition, place.offset, place.offset + 1)
+        skipped = added(self.cluster, self.findings.get(key), retry.group, place.topic, record)
+        retries = self._reported.get(key, {}) if skipped.records > 1 else {}
+        entry(retries, place, lambda: retry, self.REVISABLE_MAX)
+        self._reported[key] = retries
+        self._report(client, place, retry, skipped)
+
+    def _withdraw(self, key: tuple[Client, str], skipped: SkippedRecords) -> None:
+        """Take back each record whose dead letter was late, or that the consumer has gone back to."""
+        retries = self._reported[key]
+        remaining: SkippedRecords | None = skipped
+        for place, retry in list(retries.items()):
+            if retry.fate != "skipped" and remaining is not None:
+                assert place.partition is not None and place.offset is not None
+                del retries[place]
+                remaining = without(remaining, place.partition, place.offset)
+        if remaining is None:
+            del self.findings[key]
+        elif retries:
+            self._report(key[0], *next(reversed(retries.items())), remaining)
+        else:
+            self.findings[key] = replace(self.findings[key], skipped=remaining)
+
+    def _report(self, client: Client, place: Origin, retry: Retry, skipped: SkippedRecords) -> None:
+        assert place.partition is not None and place.offset is not None
         text = translatable(
             "{client} fetched offset {offset} of {partition} at least {times} times. Group {group} then committed past it, and no dead "
             "letter was seen. Unless the last attempt succeeded, the record was dropped."
@@ -134,7 +166,6 @@ class SkippedAfterRetries(OutcomeDiagnosis):
         if retry.alternatives:
             others = translatable("It may have failed on one of these records instead, which it fetched again at the same time: {records}.")
             text = joined((text, others.format(records=listed(list(map(str, retry.alternatives))))), " ")
-        self._reported[client, place.topic] = retry
         self.report(
             client,
             joined((text, retry.difference), " "),
@@ -142,8 +173,9 @@ class SkippedAfterRetries(OutcomeDiagnosis):
             group=retry.group,
             topic=place.topic,
             proof=[retry.request],
-            advice=_CHECK_ERROR_HANDLER if writes_dead_letters(application) else None,
+            advice=_CHECK_ERROR_HANDLER if self._writes_dead_letters(client) else None,
             record=(place.partition, place.offset),
+            skipped=skipped,
         )
 
 

@@ -123,6 +123,7 @@ class CrashSkipsRecord(RecordDiagnosis):
         "to a dead-letter topic (see {setting})."
     )
     setting = "enable.auto.commit"
+    reports_skips = True
 
     def still_holds(self, finding: Finding) -> bool:
         return self.has_ended(finding)

@@ -12,15 +12,16 @@ from kafkalab.analysis.applications.state import WRITING_MS, Retry, Verdict, ent
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
-from kafkalab.analysis.findings.recent import Recent
+from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
+from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.suspects import EXTEND_ERROR_HANDLER
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId
+from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, SkippedRange
 from kafkalab.engine.telemetry.levels import ReplicaLevel
 
 READ_COMMITTED: Final = 1
@@ -146,18 +147,11 @@ class BeganAtEnd(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._starts: Recent[_Reader, _Start] = Recent()
-        # The number of skipped records in each partition, keyed by client, group and topic.
-        self._skipped: Recent[tuple[Client, str, str], dict[int, int]] = Recent(100)
-        self._began: Recent[_Reader, int] = Recent()  # the offset at which each consumer started
+        self._connections: Recent[tuple[Client, str], ConnectionId] = Recent(FINDINGS_PER_KIND_MAX)
 
     def still_holds(self, finding: Finding) -> bool:
-        """The finding stays active while the consumer waits for its first record."""
-        client = Client.of(finding)
-        topic = finding.topic
-        partitions = self._skipped.get((client, finding.group, topic), ())
-        replicas = {partition: self.cluster.leader_replica(topic, partition) for partition in partitions}
-        waits = (replica is not None and replica.high_watermark == self._began.get((client, topic, at)) for at, replica in replicas.items())
-        return bool(replicas) and all(waits) and client in self.cluster.clients()
+        """The finding stays active for as long as the consumer carries on without the earlier records."""
+        return self._connections.get((Client.of(finding), finding.subject)) in self.cluster.connections
 
     def on_request(self, seen: Seen) -> None:
         api = seen.row.api_key
@@ -184,14 +178,15 @@ class BeganAtEnd(ClientDiagnosis):
         replica = self.cluster.leader_replica(topic, partition)
         if replica is None or start.end_offset <= replica.log_start_offset:
             return
-        self._began[reader] = start.end_offset
-        skipped = self._skipped.setdefault((client, start.group, topic), {})
-        skipped[partition] = start.end_offset - replica.log_start_offset
+        subject = f"{start.group} {topic}"
+        self._connections[client, subject] = fetch.connection
+        earlier = SkippedRange(partition, replica.log_start_offset, start.end_offset)
+        skipped = added(self.cluster, self.findings.get((client, subject)), start.group, topic, earlier)
         text = translatable(
             "{client} found no committed offset for group {group} and started reading at the end of {topic}. This is probably due "
             "to {setting}. Number of earlier offsets: {count}."
-        ).format(client=client, group=start.group, topic=topic, setting=self.spelled(client), count=sum(skipped.values()))
-        self.report(client, text, subject=f"{start.group} {topic}", group=start.group, topic=topic, proof=[*start.proof, fetch.id])
+        ).format(client=client, group=start.group, topic=topic, setting=self.spelled(client), count=skipped.records)
+        self.report(client, text, subject=subject, group=start.group, topic=topic, proof=[*start.proof, fetch.id], skipped=skipped)
 
 
 @dataclass(slots=True)

@@ -6,9 +6,12 @@ from __future__ import annotations
 
 from typing import Final
 
+from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
+from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, Setback
 
 _REJECT_SOONER: Final = translatable("If a record can never be processed, reject it instead of releasing it.")
@@ -30,6 +33,14 @@ class _FailedDeliveryDiagnosis(ClientDiagnosis):
 
     def _take(self, key: InFlightKey, level: InFlightLevel, setback: Setback) -> None:
         raise NotImplementedError
+
+    def _skipped(self, client: Client, subject: str, key: InFlightKey, level: InFlightLevel, setback: Setback) -> SkippedRecords | None:
+        """Return the records that were archived without a dead letter, including those of earlier reports."""
+        before = self.findings.get((client, subject))
+        if setback.is_final and (level.dead_letter_error or not level.dead_letter_topic):
+            archived = SkippedRange(key.partition, setback.first_offset, setback.last_offset + 1)
+            return added(self.cluster, before, key.group_id, key.topic, archived)
+        return before.skipped if before is not None and before.group == key.group_id else None
 
 
 class PoisonRecord(_FailedDeliveryDiagnosis):
@@ -74,7 +85,9 @@ class PoisonRecord(_FailedDeliveryDiagnosis):
             fate = translatable("The record will not be redelivered.")
         record = key.partition, setback.first_offset
         advice = _REJECT_SOONER if level.dead_letter_topic else None
-        self.report(client, joined((text, fate), " "), subject=place, group=key.group_id, topic=key.topic, advice=advice, record=record)
+        skipped = self._skipped(client, place, key, level, setback)
+        text = joined((text, fate), " ")
+        self.report(client, text, subject=place, group=key.group_id, topic=key.topic, advice=advice, record=record, skipped=skipped)
 
 
 class LocksExpire(_FailedDeliveryDiagnosis):
@@ -113,7 +126,13 @@ class LocksExpire(_FailedDeliveryDiagnosis):
             span=seconds(level.lock_duration_ms),
             group=key.group_id,
         )
-        self.report(client, text, subject=key.group_id, group=key.group_id, topic=key.topic)
+        subject = key.group_id
+        before = self.findings.get((client, subject))
+        if before is not None and before.skipped is not None and before.topic != key.topic:
+            # That finding must keep the records of its own topic.
+            subject = f"{key.group_id} {key.topic}"
+        skipped = self._skipped(client, subject, key, level, setback)
+        self.report(client, text, subject=subject, group=key.group_id, topic=key.topic, skipped=skipped)
 
 
 DIAGNOSES: Final = (PoisonRecord, LocksExpire)

@@ -35,7 +35,7 @@ def test_a_mistyped_topic_finding_stays_active_until_the_topic_is_deleted() -> N
     assert not stands_an_hour_later(diagnosis)
 
 
-def test_a_start_at_latest_finding_stays_active_until_a_record_arrives() -> None:
+def test_a_start_at_latest_finding_stays_active_while_its_consumer_is_connected() -> None:
     def topics(**fields: int) -> dict[str, Any]:
         return {"topics": [{"name": "t", "partitions": [{"partition_index": 0, **fields}]}]}
 
@@ -52,4 +52,6 @@ def test_a_start_at_latest_finding_stays_active_until_a_record_arrives() -> None
         diagnosis.on_request(Seen(row))
     assert stands_an_hour_later(diagnosis)
     cluster.levels[ReplicaKey(1, "t", 0)] = ReplicaLevel(True, 0, 0, 8, 8, 0, 1)
+    assert stands_an_hour_later(diagnosis)
+    cluster.connections.clear()
     assert not stands_an_hour_later(diagnosis)
