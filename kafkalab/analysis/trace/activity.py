@@ -14,7 +14,7 @@ from kafkalab.analysis.trace.results import OWN_WRITER, ReaderState, Trace, Trac
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import part_name
-from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, FindingsKey, GroupKey, GroupOffsetKey, Level, LevelKey
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, FindingsKey, GroupKey, GroupOffsetKey, Level, LevelKey, TopicKey
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
 from kafkalab.engine.telemetry.view import LevelView
 
@@ -51,6 +51,7 @@ class _Groups:
         found = view.get(FindingsKey())
         active = [finding for finding in (found.findings if found else ()) if finding.is_warning and not finding.is_resolved]
         self._warnings = [finding for finding in active if finding.kind not in _FORWARDING_KINDS]
+        self._skips = [finding for finding in (found.findings if found else ()) if finding.skipped is not None]
         for offset_key in view.of(GroupOffsetKey):
             self._applications[offset_key.topic].setdefault(offset_key.group_id, set())
         for key, group in view.of(GroupKey).items():
@@ -110,7 +111,16 @@ class _Groups:
         part = self._view.get(ApplicationKey(part_name(reader.application, reader.group)))
         summary = part or self._view.get(ApplicationKey(reader.application))
         warning = next((finding.title for finding in self._warnings if _concerns(finding, record, reader)), "")
-        return reader._replace(status=summary.status if summary is not None and summary.is_certain else None, warning=warning)
+        reason = next((finding.title for finding in self._skips if self._has_skipped(finding, record, reader)), "")
+        status = summary.status if summary is not None and summary.is_certain else None
+        return reader._replace(status=status, warning=warning, skip_reason=reason)
+
+    def _has_skipped(self, finding: Finding, record: TracedRecord, reader: TracedReader) -> bool:
+        if finding.skipped is None or (finding.group, finding.topic) != (reader.group, record.topic) or record.is_lost:
+            return False
+        topic = self._view.get(TopicKey(record.topic))
+        is_same_topic = topic is None or topic.topic_id == finding.skipped.topic_id
+        return is_same_topic and any(each.holds(record.partition, record.offset) for each in finding.skipped.ranges)
 
 
 def _concerns(finding: Finding, record: TracedRecord, reader: TracedReader) -> bool:

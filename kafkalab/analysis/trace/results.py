@@ -72,6 +72,8 @@ class TracedReader(NamedTuple):
     """The application's current status, if it is certain."""
     warning: str = ""
     """The title of an active warning about this record, or about this reader and topic at the time of the fetch."""
+    skip_reason: str = ""
+    """The title of a finding, active or resolved, which says that the reader's group has skipped this record."""
 
     @property
     def name(self) -> str:

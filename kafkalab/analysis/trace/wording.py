@@ -22,6 +22,11 @@ _WHY_NOT_FETCHED: Final = {
 
 def reader_words(record: TracedRecord, reader: TracedReader) -> str:
     """Say what a reader has done with a record, such as "fetched after 9 ms, committed"."""
+    words = _progress_words(record, reader)
+    return joined((words, reader.skip_reason), " · ") if reader.skip_reason else words
+
+
+def _progress_words(record: TracedRecord, reader: TracedReader) -> str:
     if reader.sent_to is not None:
         return translatable("failed, sent to {topic}").format(topic=reader.sent_to.topic)
     if reader.state == "not-fetched" and reader.status in _WHY_NOT_FETCHED:
@@ -41,8 +46,9 @@ def reader_words(record: TracedRecord, reader: TracedReader) -> str:
         parts.append(translatable("committed", "a record's offset"))
     elif reader.group and not record.is_lost and record.transaction != "aborted":
         parts.append(_STATES["uncommitted"])
-    warning = reader.warning and translatable("warning: {title}").format(title=reader.warning)
-    return joined((joined(parts), warning), " · ") if warning else joined(parts)
+    if reader.warning in ("", reader.skip_reason):
+        return joined(parts)
+    return joined((joined(parts), translatable("warning: {title}").format(title=reader.warning)), " · ")
 
 
 def record_mark(record: TracedRecord) -> str:

@@ -23,7 +23,7 @@ import msgspec
 from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount, TopicLedger
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
-from kafkalab.analysis.trace.results import Trace, TracedRecord
+from kafkalab.analysis.trace.results import Trace, TracedReader, TracedRecord
 from kafkalab.analysis.why.chain import Chain
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.listing import Listing
@@ -92,8 +92,9 @@ _CONVERSIONS: Final[Mapping[type, _Conversion]] = {
 """The classes that have a custom JSON representation. They can be used in results, but not in arguments."""
 
 _ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
-    Finding: {"other_application": "", "lesson": ""},
+    Finding: {"other_application": "", "lesson": "", "skipped": None},
     Trace: {"older_offsets": 0, "is_over_budget": False},
+    TracedReader: {"skip_reason": ""},
     TracedRecord: {"uncertain_originals": (), "replaced_originals": (), "fields": ()},
 }
 """The defaults of fields that were added after a release. A program may pass what that release returned as an argument."""

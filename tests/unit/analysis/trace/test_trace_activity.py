@@ -16,7 +16,7 @@ from kafkalab.analysis.trace.ordering import in_time_order
 from kafkalab.analysis.trace.results import Trace, TracedReader, TracedRecord, TraceSubject
 from kafkalab.analysis.trace.wording import reader_words, trace_lines
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
+from kafkalab.engine.telemetry.findings import Finding, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.ledger_reports import Given, WrittenRuns
 from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel, GroupMemberLevel, GroupOffsetKey, GroupOffsetLevel
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, RangeInFlight, Setback
@@ -276,6 +276,23 @@ def test_a_reader_names_only_a_warning_that_covers_its_fetch(brokers: Brokers, c
     fields |= {"group": "billing", "topic": "orders", "first_ms": 0, "last_ms": 2_000, "is_over": False, "request_ids": (), "deed": None}
     levels = {FindingsKey(): FindingsLevel(findings=(Finding(**fields | changes),))}
     assert [reader.warning for reader in traced(brokers, 9, levels=levels).readers] == ["Stopped writing" if is_named else ""]
+
+
+@pytest.mark.parametrize(
+    ("offset", "changes", "is_named"),
+    [(4, {}, True), (5, {}, False), (4, {"group": "audit"}, False), (4, {"topic": "other"}, False)],
+)
+def test_a_reader_says_why_it_skipped_a_record(brokers: Brokers, offset: int, changes: dict[str, Any], is_named: bool) -> None:
+    brokers.ask(-1)
+    brokers.give(5, 10)
+    fields: dict[str, Any] = dict.fromkeys(("text", "advice", "setting", "library", "subject"), "")
+    fields |= {"kind": "began-at-end", "title": "Started late", "severity": "hint", "client_id": "app", "request_ids": (), "deed": None}
+    fields |= {"group": "billing", "topic": "orders", "first_ms": 0, "last_ms": 0, "is_over": True}
+    finding = Finding(**fields | changes, skipped=SkippedRecords("id", 5, (SkippedRange(0, 0, 5),), 0))
+    record = traced(brokers, offset, levels={FindingsKey(): FindingsLevel(findings=(finding,))})
+    (reader,) = record.readers
+    assert (reader.skip_reason == finding.title) is is_named
+    assert (finding.title in reader_words(record, reader)) is is_named
 
 
 def test_only_a_late_commit_gives_its_delay(snapshot: SnapshotAssertion) -> None:
