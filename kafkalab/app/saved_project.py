@@ -13,7 +13,8 @@ from PySide6.QtCore import QObject, QTimer
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import folder_of
-from kafkalab.lab.data_dir.project_file import FILE_NAME, UnusableProjectFile, encode_project, read_project
+from kafkalab.lab.data_dir.json_file import UnusableFile
+from kafkalab.lab.data_dir.project_file import FILE_NAME, encode_project, read_project
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message
@@ -55,7 +56,7 @@ class SavedProject(QObject):
         """Show the stored project, and return why its file cannot be used, if it cannot."""
         try:
             self._project = read_project(self._folder) or RememberedProject()
-        except UnusableProjectFile as error:
+        except UnusableFile as error:
             return tr_message(str(error))
         self._written = self._project
         self._context.services.arrangement = self._project.arrangement
@@ -117,7 +118,7 @@ class SavedProject(QObject):
             try:
                 read_project(self._folder)
                 replace_file(self._folder / FILE_NAME, encode_project(project))
-            except UnusableProjectFile as error:
+            except UnusableFile as error:
                 _log.debug("did not save the cluster's applications: %s", error)
             except OSError as error:
                 _log.warning("could not save the cluster's applications: %s", error)

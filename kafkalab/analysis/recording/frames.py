@@ -5,12 +5,10 @@ values.
 from __future__ import annotations
 
 import logging
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, lru_cache
-from string import Formatter
 from types import GenericAlias
 from typing import Annotated, Any, Final, NamedTuple
 
@@ -18,8 +16,9 @@ import msgspec
 from msgspec.msgpack import Decoder, Encoder, Ext
 
 from kafkalab.analysis.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, Layouts, needs_rearranging, rearranged, type_of
+from kafkalab.analysis.stored_texts import rebuilt_text
 from kafkalab.compat.modules import logger_name
-from kafkalab.engine.common.texts import Translatable, translatable
+from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 
@@ -34,7 +33,6 @@ _TEXT: Final = 1
 """The MessagePack extension type for a translatable string and its template."""
 _StoredText = tuple[str, str, str, dict[str, str | bool | int | float] | None]
 """A translatable string, stored as (English text, template, disambiguation context, placeholder values)."""
-_SHORT_FORMAT: Final = re.compile(r"[<>^]?[-+]?\d{0,2}[,_]?(\.\d{1,2})?[a-z%]?")
 
 
 class RecordedFrame(NamedTuple):
@@ -68,34 +66,10 @@ def _decode_text(code: int, data: memoryview) -> str:
 
 
 def _build_text(data: bytes | memoryview) -> str:
-    text, template, meaning, values = msgspec.convert(_PLAIN.decode(data), _StoredText)
-    marked = translatable(template, meaning)
-    with suppress(ValueError, OverflowError):
-        if values is None:
-            return marked
-        if _is_safe_template(template, values, len(text)):
-            return marked.format(**values)
-    return str(text)
-
-
-def _is_safe_template(template: str, values: Mapping[str, object], length: int) -> bool:
-    """Whether a message template from a recording is safe to format.
-
-    The template must not access attributes, and its output must not be much longer than the stored text.
-    """
-    for _, name, spec, conversion in _FORMATTER.parse(template):
-        if name is None:
-            continue
-        if not (name in values and name.isidentifier() and (not spec or _SHORT_FORMAT.fullmatch(spec))):
-            return False
-        length -= len(format(_FORMATTER.convert_field(values[name], conversion), spec or ""))
-        if length < 0:
-            return False
-    return True
+    return rebuilt_text(*msgspec.convert(_PLAIN.decode(data), _StoredText))
 
 
 _remembered_text: Final = lru_cache(maxsize=2_048)(_build_text)
-_FORMATTER: Final = Formatter()
 _ENCODER: Final = Encoder(enc_hook=_plain)
 _PLAIN: Final = Decoder(ext_hook=_decode_text)
 _FRAMES: Final = Decoder(list[_StoredFrame])

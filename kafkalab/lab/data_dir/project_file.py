@@ -11,48 +11,22 @@ from typing import Final
 import msgspec
 
 from kafkalab.analysis.remembered import RememberedProject
-from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.errors import HostError
+from kafkalab.lab.data_dir.json_file import UnusableFile, read_json_file
 from kafkalab.lab.secure.folder import write_file
 
 FILE_NAME: Final = "kafkalab-project.json"
 FILE_VERSION: Final = 1
 APPLICATIONS_MAX: Final = 200
 SIZE_MAX_BYTES: Final = 1 << 20
-_DAMAGED: Final = translatable("{path} is damaged. Fix it, or move it elsewhere.")
-
-
-class UnusableProjectFile(HostError):
-    """The file cannot be read, or has an unknown format. It must be left as it is."""
 
 
 def read_project(folder: Path) -> RememberedProject | None:
     """Return the remembered project, or None if there is no file.
 
-    :raises UnusableProjectFile: if there is a file that cannot be used.
+    :raises UnusableFile: if there is a file that cannot be used.
     """
-    path = folder / FILE_NAME
-    try:
-        with path.open("rb") as file:
-            data = json.loads(file.read(SIZE_MAX_BYTES))
-    except (FileNotFoundError, NotADirectoryError):
-        return None
-    except OSError as error:
-        raise UnusableProjectFile(translatable("Cannot read {path}: {reason}").format(path=path, reason=error.strerror)) from error
-    except (ValueError, RecursionError) as error:
-        raise UnusableProjectFile(_DAMAGED.format(path=path)) from error
-    version = data.get("version") if isinstance(data, dict) else None
-    if isinstance(version, int) and version > FILE_VERSION:
-        raise UnusableProjectFile(translatable("{path} was written by a newer version of KafkaLab.").format(path=path))
-    if version != FILE_VERSION:
-        raise UnusableProjectFile(_DAMAGED.format(path=path))
-    try:
-        project = msgspec.convert(data, RememberedProject)
-        # Text with a lone surrogate could not be displayed.
-        msgspec.json.encode(project)
-    except (msgspec.ValidationError, UnicodeError) as error:
-        raise UnusableProjectFile(_DAMAGED.format(path=path)) from error
-    return replace(project, applications=project.applications[:APPLICATIONS_MAX])
+    project = read_json_file(folder / FILE_NAME, RememberedProject, FILE_VERSION, SIZE_MAX_BYTES)
+    return None if project is None else replace(project, applications=project.applications[:APPLICATIONS_MAX])
 
 
 def encode_project(project: RememberedProject) -> bytes:
@@ -71,13 +45,13 @@ def _encoded(project: RememberedProject) -> bytes:
 
 def copy_project(source: Path, target: Path) -> None:
     """Copy the file to a copy of the cluster, if the file is usable."""
-    with suppress(UnusableProjectFile):
+    with suppress(UnusableFile):
         if (project := read_project(source)) is not None:
             write_file(target / FILE_NAME, encode_project(project))
 
 
 def delete_project(folder: Path) -> None:
     """Delete the file, but only if KafkaLab is known to have written it."""
-    with suppress(UnusableProjectFile):
+    with suppress(UnusableFile):
         if read_project(folder) is not None:
             (folder / FILE_NAME).unlink()

@@ -8,11 +8,11 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.analysis.remembered import ArrangedEdge, Arrangement, RememberedApplication, RememberedProject
+from kafkalab.lab.data_dir.json_file import UnusableFile
 from kafkalab.lab.data_dir.project_file import (
     APPLICATIONS_MAX,
     FILE_NAME,
     SIZE_MAX_BYTES,
-    UnusableProjectFile,
     copy_project,
     delete_project,
     encode_project,
@@ -77,7 +77,7 @@ def test_a_missing_file_is_no_error(tmp_path: Path) -> None:
     ],
 )
 def test_an_unusable_file_is_reported_and_neither_copied_nor_deleted(tmp_path: Path, content: bytes) -> None:
-    with pytest.raises(UnusableProjectFile, match=FILE_NAME):
+    with pytest.raises(UnusableFile, match=FILE_NAME):
         read_back(tmp_path, content)
     copy = tmp_path / "copy"
     copy.mkdir()
@@ -89,7 +89,7 @@ def test_an_unusable_file_is_reported_and_neither_copied_nor_deleted(tmp_path: P
 
 def test_a_directory_in_the_files_place_is_reported(tmp_path: Path) -> None:
     (tmp_path / FILE_NAME).mkdir()
-    with pytest.raises(UnusableProjectFile):
+    with pytest.raises(UnusableFile):
         read_project(tmp_path)
 
 
