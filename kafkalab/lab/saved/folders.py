@@ -17,6 +17,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock, DirLocked
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.lab import overrides_file
+from kafkalab.lab.data_dir import incidents_file
 from kafkalab.lab.data_dir.own_files import delete_node_files, paths_of_node
 from kafkalab.lab.data_dir.project_file import copy_project, delete_project
 from kafkalab.lab.data_dir.registry_state import copy_registry_state, delete_registry_state
@@ -137,6 +138,7 @@ def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
             copy_traffic_state(source, target)
             copy_registry_state(source, target)
             copy_project(source, target)
+            incidents_file.copy_incidents(source, target)
             overrides_file.copy_overrides(source, target)
             remember_plan(target, replace(cluster, cluster_id=cluster_id))
         except BaseException:
@@ -188,6 +190,7 @@ def delete_cluster(folder: Path) -> bool:
             delete_traffic_state(folder)
             delete_registry_state(folder)
             delete_project(folder)
+            incidents_file.delete_incidents(folder / incidents_file.FILE_NAME)
             overrides_file.delete_overrides(folder / overrides_file.FILE_NAME)
             # Delete this file last, so that an interrupted deletion can be retried.
             (folder / FILE_NAME).unlink()

@@ -28,6 +28,7 @@ from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
+from kafkalab.lab.data_dir.incidents_file import delete_incidents
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.overrides_file import delete_overrides
@@ -244,6 +245,7 @@ class Library:
         """
         is_left = with_files and entry.folder is not None and delete_cluster(entry.folder)
         delete_overrides(self.configs_file(entry))
+        delete_incidents(self.incidents_file(entry))
         self._path(entry).unlink(missing_ok=True)
         return is_left
 
@@ -310,6 +312,10 @@ class Library:
     def configs_file(self, entry: SavedCluster) -> Path:
         """The file for the temporary configs of an external cluster, which has no data directory."""
         return self._directory / f"{entry.key}.temporary-configs"
+
+    def incidents_file(self, entry: SavedCluster) -> Path:
+        """The file for the past problems of an external cluster."""
+        return self._directory / f"{entry.key}.incidents"
 
     def has_made(self, entry: SavedCluster) -> bool:
         """Whether the cluster's directory was chosen by KafkaLab rather than the user."""
