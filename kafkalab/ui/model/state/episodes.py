@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
+from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.ranking import CAUSES, Problem, Rank
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.model.core.applications import Application
@@ -16,6 +17,8 @@ from kafkalab.ui.model.core.states import NodeState
 from kafkalab.ui.model.state.ledger import LedgerBook, Scope
 
 PAST_MAX: Final = 100
+EXPLANATIONS_MAX: Final = 20
+RECORDS_MAX: Final = 100
 REOPEN_MS: Final = 30_000
 BRIEF_MS: Final = 5_000
 """A shorter outage without a failed node or a loss is not kept. Creating a topic on a busy machine can cause one."""
@@ -58,6 +61,50 @@ class StateEpisode:
     """When its consumer first stopped, if it had another problem before."""
     told: set[tuple[str, ...]] = field(default_factory=set)
     """The keys of the findings that have explained it."""
+    explanations: dict[tuple[str, ...], Finding] = field(default_factory=dict)
+    """The warnings, and the hints that name a record, keyed by finding. They stay when the problem takes another form."""
+    earlier_records: list[Origin] = field(default_factory=list)
+    """The records that the explanations named before they ended and were reported anew."""
+    omitted_records: int = 0
+
+    @property
+    def explanation(self) -> Finding | None:
+        """The most specific explanation that it has had."""
+        kinds = () if self.problem.state is None else CAUSES[self.problem.state]
+
+        def order(finding: Finding) -> tuple[bool, int, bool, float]:
+            place = kinds.index(finding.kind) if finding.kind in kinds else len(kinds)
+            return not finding.is_warning, place, finding.offset < 0, finding.first_ms
+
+        return min(self.explanations.values(), key=order, default=None)
+
+    @property
+    def records(self) -> list[Origin]:
+        """The records that its explanations have named."""
+        latest = (record_of(finding) for finding in self.explanations.values())
+        return list(dict.fromkeys([*self.earlier_records, *filter(None, latest)]))
+
+    def add_explanation(self, finding: Finding) -> None:
+        before = self.explanations.get(finding.key)
+        if before is None and len(self.explanations) >= EXPLANATIONS_MAX:
+            return
+        record = None if before is None else record_of(before)
+        if record is not None and finding.offset < 0:
+            return
+        # While a finding lasts, another record is a correction.
+        if before is not None and record is not None and record != record_of(finding) and before.first_ms != finding.first_ms:
+            self._keep_record(record)
+        if finding.is_warning or finding.offset >= 0:
+            is_downgraded = before is not None and before.is_warning and not finding.is_warning
+            self.explanations[finding.key] = replace(finding, severity="warning") if is_downgraded else finding
+
+    def _keep_record(self, record: Origin) -> None:
+        if record in self.earlier_records:
+            return
+        if len(self.earlier_records) < RECORDS_MAX:
+            self.earlier_records.append(record)
+        else:
+            self.omitted_records += 1
 
     def has_symptom(self, finding: Finding) -> bool:
         """Whether a finding says the same about the same time."""
@@ -109,11 +156,16 @@ class Episodes:
             if episode is None:
                 starts_ms = [summary.ended_ms or now_ms, *(finding.first_ms for finding in problem.findings)]
                 episode = StateEpisode(min(starts_ms), problem, summary.status_reason, now_ms)
-            elif problem.rank <= episode.problem.rank and (problem.findings or not episode.problem.findings):
+            elif _is_worse(problem, episode.problem):
+                if episode.problem.state == "falling-behind" and problem.state != "falling-behind":
+                    # What made it slow does not explain why it halted.
+                    episode.explanations.clear()
                 episode.problem = problem
                 episode.reason = summary.status_reason
                 episode.worst_ms = now_ms
             episode.told |= {finding.key for finding in problem.findings}
+            for finding in problem.findings:
+                episode.add_explanation(finding)
             self._states[problem.application] = episode
         for episode in before.values():
             episode.until_ms = now_ms
@@ -168,6 +220,16 @@ class Episodes:
             count = ledger.count(Scope(), "lost")
             episode.lost = max(episode.lost, count.value - episode.lost_before)
             episode.is_loss_known = ledger.count(Scope(), "acknowledged").value > 0 and not count.limits
+
+
+def record_of(finding: Finding) -> Origin | None:
+    """Return the record that a finding names, if any."""
+    return None if finding.offset < 0 else Origin(finding.topic, finding.partition, finding.offset)
+
+
+def _is_worse(problem: Problem, worst: Problem) -> bool:
+    """Whether a problem replaces an episode's worst. Within a rank the later one does, unless only the earlier one was explained."""
+    return problem.rank < worst.rank or (problem.rank == worst.rank and (bool(problem.findings) or not worst.findings))
 
 
 def _lost(ledger: LedgerBook) -> int:

@@ -52,9 +52,16 @@ class GroupStatuses:
     def _follow_problem(self, group_id: str, status: GroupStatus | None, now_ms: float) -> None:
         rank = group_rank(status)
         if status is not None and rank in (Rank.ERROR, Rank.WARNING):
-            self._problems[group_id] = PastStatus(group_id, status, 0.0, now_ms)
+            best = self._problems.get(group_id)
+            if best is None or _vagueness(status) <= _vagueness(best.status):
+                self._problems[group_id] = PastStatus(group_id, status, 0.0, now_ms)
         elif rank is not Rank.UNCERTAIN and group_id in self._problems:
             self.past.append(self._problems.pop(group_id)._replace(until_ms=now_ms))
+
+
+def _vagueness(status: GroupStatus) -> tuple[bool, bool]:
+    """A problem is remembered as an error if it ever was one, and with the record at which the group was stuck."""
+    return group_rank(status) is not Rank.ERROR, status.status != "stuck" or status.record is None
 
 
 def problem_sign(status: GroupStatus | None) -> Sign | None:

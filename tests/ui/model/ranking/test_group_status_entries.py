@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any, cast
 
@@ -13,6 +14,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.lab.attached.rounds import Round
@@ -155,6 +157,14 @@ def test_a_group_that_recovers_is_listed_as_resolved() -> None:
     attached.committed = 10
     assert attached.poll().ranks == []
     assert [entry.rank for entry in attached.findings.resolved()] == [Rank.ERROR]
+
+
+def test_a_resolved_group_keeps_the_record_at_which_it_was_stuck() -> None:
+    attached = Attached(batch(range(10))).poll(20)
+    stuck = attached.model.groups["billing"].status
+    for status in (replace(stuck, status="falling-behind", record=None), None):
+        attached.model.apply([], {GroupStatusKey("billing"): status}, 0, attached.model.now_ms + 1)
+    assert [past.status for past in attached.model.group_tracker.statuses.past] == [stuck]
 
 
 def test_a_rewind_is_a_warning() -> None:
