@@ -84,5 +84,7 @@ class Resolved(NamedTuple):
     since_ms: float
     until_ms: float
     text: str
-    worst_ms: float
-    """A time at which it can be seen at its worst."""
+    worst_ms: float | None
+    """A time at which it can be seen at its worst. None if it is from an earlier run of the app."""
+    message: str = ""
+    """The text before its translation, if that is known."""

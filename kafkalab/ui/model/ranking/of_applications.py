@@ -16,6 +16,7 @@ from kafkalab.ui.model.diagnoses.error_rules import advice_of, error_words
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.listings.application_errors import last_error
 from kafkalab.ui.model.listings.findings import labeled_text, link_of
+from kafkalab.ui.model.listings.skips import is_about_skips
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.why import ErrorOf
 

@@ -16,12 +16,13 @@ from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import Sign
 from kafkalab.ui.model.listings.findings import of_group
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
+from kafkalab.ui.model.ranking.memory import IncidentMemory
 from kafkalab.ui.model.ranking.of_applications import application_entries
 from kafkalab.ui.model.ranking.of_cluster import OUTAGE, cluster_entries, outage_at
 from kafkalab.ui.model.ranking.of_group_statuses import resolved_statuses, status_entries
 from kafkalab.ui.model.ranking.of_groups import group_entries
 from kafkalab.ui.model.ranking.of_records import dead_letter_entries, ledger_entries, ledger_entry
-from kafkalab.ui.model.ranking.resent import ResentRecords
+from kafkalab.ui.model.ranking.of_skips import skip_entries
 from kafkalab.ui.model.ranking.resolved import resolved_entries
 from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.model.why import CountOf
@@ -38,7 +39,7 @@ class RankedList:
     def __init__(self, cluster: ClusterModel) -> None:
         self._cluster = cluster
         self.is_hidden = False
-        self.resent = ResentRecords()
+        self.memory = IncidentMemory()
         self._reported: dict[str, Sequence[Entry]] = {}
         self._dismissed: dict[Hashable, _Dismissal] = {}
         self._cleared_ms = -math.inf
@@ -76,6 +77,7 @@ class RankedList:
         if self.is_hidden:
             return []
         ended = sorted([*resolved_entries(self._cluster), *resolved_statuses(self._cluster)], key=lambda entry: -entry.until_ms)
+        ended += self.memory.resolved
         return [entry for entry in ended if not entry.until_ms <= self._cleared_ms <= self._cluster.now_ms]
 
     def about(self, links: Collection[Link]) -> list[Entry]:
@@ -104,6 +106,7 @@ class RankedList:
     def dismiss(self, entry: Entry) -> None:
         """Remove an entry about past events until there are new ones. It still appears at earlier times."""
         self._dismissed[entry.key] = _Dismissal(self._cluster.now_ms, entry.events)
+        self.memory.note_dismissal(self._cluster, entry)
         self.invalidate()
 
     def clear(self) -> None:
@@ -111,6 +114,7 @@ class RankedList:
         for entry in [entry for entry in self.entries if entry.events]:
             self.dismiss(entry)
         self._cleared_ms = self._cluster.now_ms
+        self.memory.clear()
 
     def set_hidden(self, is_hidden: bool) -> None:
         """Empty the list, so that it does not give away the solution to a mystery lesson."""
@@ -143,10 +147,13 @@ class RankedList:
         yield Source.APPLICATIONS, application_entries(cluster)
         yield Source.GROUPS, status_entries(cluster)
         yield Source.GROUPS, group_entries(cluster)
-        for entry in dead_letter_entries(cluster, self.resent):
+        for entry in dead_letter_entries(cluster, self.memory.resent):
             yield Source.DEAD_LETTERS if _is_growing(cluster, entry) else Source.IDLE_DEAD_LETTERS, [entry]
+        yield Source.SKIPS, skip_entries(cluster, self.memory.skips, self.memory.is_skip_dismissed)
 
     def _is_dismissed(self, entry: Entry) -> bool:
+        if self.memory.was_dismissed(self._cluster, entry):
+            return True
         dismissal = self._dismissed.get(entry.key)
         return dismissal is not None and dismissal.events == entry.events and dismissal.at_ms <= self._cluster.now_ms
 
