@@ -20,6 +20,7 @@ from kafkalab.app.last_cluster import LastCluster, find_last_cluster
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import NAME, library_beside, settings_path
 from kafkalab.app.recordings import Application, Recordings
+from kafkalab.app.saved_incidents import OwnIncidents, SavedIncidents
 from kafkalab.app.saved_project import SavedProject
 from kafkalab.app.saved_rules import SavedRules
 from kafkalab.app.second_start import with_free_folder
@@ -123,6 +124,7 @@ class _Application:
             own = DesktopApp(self.app, Switcher(self.library, entry), self.settings, process)
             SavedRules(own)
             SavedProject(own)
+            OwnIncidents(own)
             return own
         # The app normally gets full control when it attaches to a running KafkaLab cluster. Connect as an ordinary client instead if the
         # user requested read-only access or a specific login.
@@ -138,6 +140,7 @@ class _Application:
         from kafkalab.app.attached_session import AttachedSession
 
         attached = AttachedSession(self.app, Switcher(self.library, entry), self.settings)
+        SavedIncidents(attached, self.library.incidents_file(entry)).load()
         if problem:
             attached.window.tell(tr_message(problem), error=True)
         return attached

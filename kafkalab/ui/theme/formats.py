@@ -139,6 +139,12 @@ def format_clock_second(at_ms: float) -> str:
     return time.strftime("%H:%M:%S", time.localtime(int(at_ms) // 1000))
 
 
+def format_recent_time(at_ms: float, now_ms: float) -> str:
+    """Local time, with the date if it is not that of ``now_ms``: ``2026-03-01 12:00:05``."""
+    day, today = (time.strftime("%Y-%m-%d", time.localtime(int(each) // 1000)) for each in (at_ms, now_ms))
+    return format_clock_second(at_ms) if day == today else f"{day} {format_clock_second(at_ms)}"
+
+
 def format_date(at_ms: float) -> str:
     """Local date and time: ``2026-03-01 12:00:05.640``."""
     return time.strftime("%Y-%m-%d ", time.localtime(int(at_ms) // 1000)) + format_clock(at_ms)

@@ -8,15 +8,17 @@ from pathlib import Path
 
 import psutil
 import pytest
-from confluent_kafka import Consumer, Producer
+from confluent_kafka import Consumer, Producer, TopicPartition
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QTabBar
 from pytestqt.qtbot import QtBot
 
+from kafkalab.analysis.incidents import StoredIncidents, StoredResolved, StoredText
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
 from kafkalab.app.last_cluster import KEY_SETTING
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.lab.containers.compose.cluster import read_compose
+from kafkalab.lab.data_dir import incidents_file
 from kafkalab.lab.data_dir.project_file import FILE_NAME, encode_project, read_project
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.saved.library import Library
@@ -25,6 +27,8 @@ from kafkalab.ui.features.clusters.forgetting import ForgetDialog
 from kafkalab.ui.features.clusters.start_page import StartPage
 from kafkalab.ui.model.core.applications import NOT_RUNNING
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.ranking.entry import FINDINGS, Entry
+from kafkalab.ui.model.ranking.of_skips import SkipKey
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.figures.shapes import Box
@@ -128,6 +132,47 @@ def test_a_second_start_shows_the_tabs_and_the_same_graph(home: Path, is_maximiz
     use_program(SMALL, home, second, reopens_last=True)
 
 
+def test_skipped_records_and_resolved_problems_are_listed_again_until_they_are_cleared(home: Path) -> None:
+    path = home / "shop" / incidents_file.FILE_NAME
+    path.parent.mkdir()
+    ended = StoredResolved(rank="error", since_ms=1_000.0, until_ms=2_000.0, text=StoredText("It crashed."))
+    path.write_bytes(incidents_file.encode_incidents(StoredIncidents(resolved=(ended,))))
+
+    def skips(user: User) -> list[Entry]:
+        return [entry for entry in user.session.window.context.findings.entries if isinstance(entry.key, SkipKey)]
+
+    def first(user: User) -> Steps:
+        yield user.sees("shop")
+        assert not (yield from user.do(call("create_topic", "orders", 1, 1)))
+        config = {"bootstrap.servers": user.session.gateway.bootstrap_servers()}
+        producer = Producer(config)
+        consumer = Consumer({**config, "group.id": "billing"})
+        try:
+            producer.produce("orders", b"1")
+            yield lambda: producer.flush(0) == 0
+            yield lambda: user.session.cluster.partition("orders", 0).high_watermark == 1
+            consumer.subscribe(["orders"])
+            yield lambda: consumer.poll(0) is None and bool(skips(user))
+            consumer.commit(offsets=[TopicPartition("orders", 0, 1)], asynchronous=False)
+        finally:
+            consumer.close()
+            producer.close()
+
+    def second(user: User) -> Steps:
+        yield user.sees("shop")
+        yield lambda: bool(skips(user))
+        window = user.session.window
+        window.context.show_page(FINDINGS)
+        window.refresh()
+        (row,) = (row for row in window.context.content(FINDINGS).resolved.widgets if row.entry.text == "It crashed.")
+        assert row.rewind.isHidden()
+        user.trigger("findings.clear")
+
+    use_program(shop_options(home), home, first)
+    use_program(shop_options(home), home, second)
+    assert incidents_file.read_incidents(path) == StoredIncidents()
+
+
 def test_an_application_is_forgotten_from_its_menu_or_the_palette(home: Path) -> None:
     folder = home / "shop"
     folder.mkdir()
@@ -153,15 +198,19 @@ def test_an_application_is_forgotten_from_its_menu_or_the_palette(home: Path) ->
     assert {application.name for application in stored_applications(home)} == {"b", "c"}
 
 
-@pytest.mark.parametrize("content", [b'{"version": 1, "applic', b'{"version": 2}'], ids=["damaged", "newer"])
-def test_an_unusable_file_is_reported_and_left_alone(home: Path, content: bytes) -> None:
-    path = home / "shop" / FILE_NAME
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [(FILE_NAME, b'{"version": 1, "applic'), (FILE_NAME, b'{"version": 2}'), (incidents_file.FILE_NAME, b'{"version": 2}')],
+    ids=["damaged", "newer", "newer incidents"],
+)
+def test_an_unusable_file_is_reported_and_left_alone(home: Path, name: str, content: bytes) -> None:
+    path = home / "shop" / name
     path.parent.mkdir()
     path.write_bytes(content)
 
     def script(user: User) -> Steps:
         yield user.sees("shop")
-        assert FILE_NAME in user.banner
+        assert name in user.banner
         for topic in ("orders", "invoices"):
             assert not (yield from user.do(call("create_topic", topic, 1, 1)))
         yield lambda: len(places(user)) == 2

@@ -14,7 +14,7 @@ from kafkalab.ui.model.ranking.entry import Entry, Resolved
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import actions_menu
 from kafkalab.ui.theme.eliding import fit_name
-from kafkalab.ui.theme.formats import format_clock_second
+from kafkalab.ui.theme.formats import format_clock_second, format_recent_time
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, label, set_role
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
@@ -73,7 +73,7 @@ class EntryCard(QFrame):
         if entry.title != self._title.whole_text():
             self._title.set_text(entry.title)
             self._title.updateGeometry()
-        since = tr("since {time}").format(time=format_clock_second(entry.since_ms)) if entry.since_ms else ""
+        since = tr("since {time}").format(time=format_recent_time(entry.since_ms, self._context.cluster.now_ms)) if entry.since_ms else ""
         self._since.setText(" · ".join(filter(None, (entry.label, since))))
         omitted = len(entry.related) - RELATED_MAX
         more = trn("and {n} more like this", "and {n} more like this", omitted) if omitted > 0 else ""
@@ -128,9 +128,11 @@ class ResolvedRow(QWidget):
     def show_entry(self, entry: Resolved) -> None:
         if entry != self.entry:
             self.entry = entry
-            self._period.setText(f"{format_clock_second(entry.since_ms)} – {format_clock_second(entry.until_ms)}")
+            since = format_recent_time(entry.since_ms, self._context.cluster.now_ms)
+            self._period.setText(f"{since} – {format_clock_second(entry.until_ms)}")
+            self.rewind.setVisible(entry.worst_ms is not None)
             self._text.setText(entry.text)
 
     def _rewind(self) -> None:
-        if self.entry is not None:
+        if self.entry is not None and self.entry.worst_ms is not None:
             self._context.show_moment(self.entry.worst_ms)

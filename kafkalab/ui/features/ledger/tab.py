@@ -18,6 +18,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.client_names import full_client_name
 from kafkalab.ui.model.listings.ledger_words import COUNTS, cause_words, limit_words
+from kafkalab.ui.model.listings.skips import skips_in, uncounted_words
 from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.model.why import EntryOf
@@ -28,14 +29,14 @@ from kafkalab.ui.shell.services.log import show_log
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.shell.services.requests import Picked, show_requests
 from kafkalab.ui.theme.formats import format_clock_second, format_count
-from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState, label
 from kafkalab.ui.widgets.boxes import set_background, vbox
 
 
 class LedgerTab(StageView):
     """The Ledger tab. Clicking one of the totals filters the table to the entries that make up that total."""
 
-    PARTS = (Part.LEDGER_ENTRIES,)
+    PARTS = (Part.LEDGER_ENTRIES, Part.FINDINGS)
 
     def __init__(self, context: WindowContext, scope: Callable[[], Scope | None]) -> None:
         super().__init__()
@@ -75,7 +76,10 @@ class LedgerTab(StageView):
                 (tr("Why?"), self._ask_why),
             )
         ]
-        counts = vbox(context.adopt(self.counts), margins=(DOCK_PADDING, 10, DOCK_PADDING, 2))
+        self.uncounted = label("", "muted", wrap=True)
+        self.uncounted.setMinimumWidth(1)
+        self.uncounted.hide()
+        counts = vbox(context.adopt(self.counts), self.uncounted, margins=(DOCK_PADDING, 10, DOCK_PADDING, 2))
         vbox(counts, (self.panel, 1), (self.lost, 2), on=self, margins=0, spacing=0)
         set_background(self, "stage")
         self.counts.chosen.connect(lambda kind: self.open_count("" if kind == self._kind else kind))
@@ -109,8 +113,15 @@ class LedgerTab(StageView):
         self._show_entry(self.panel.current)
 
     def _describe_emptiness(self) -> None:
+        context = self._context
+        scope = self._scope()
+        skips = [] if scope is None or context.hides_diagnoses else skips_in(context.cluster, scope)
+        self.uncounted.setText(uncounted_words(skips))
+        self.uncounted.setVisible(bool(skips))
         if self._kind:
             sentence = tr("No records in the “{count}” category.").format(count=tr(COUNTS[self._kind].name))
+        elif skips:
+            sentence = " ".join([tr("No lost, duplicated or reordered records were found."), *limit_words(self.counts.limits)])
         elif self.counts.limits:
             sentence = " ".join([tr("No lost, duplicated, reordered or skipped records were found."), *limit_words(self.counts.limits)])
         else:

@@ -56,13 +56,13 @@ class Dialogs:
             self._show(object(), lambda: DeadLetterDialog(self._context, lambda job: selection.read(job.cancelled, lambda *_: None)))
 
     def resend_topic(self, topic: str) -> None:
-        """Offer to resend a topic's dead letters, except those that were resent from this window. Then its entry is dismissed."""
+        """Offer to resend a topic's dead letters, except those that were resent from the app. Then its entry is dismissed."""
         context = self._context
         access = context.gateway.access()
         source = topic_source(access.bootstrap_servers, topic, None, access.security)
         entry = next((entry for entry in context.findings.entries if entry.key == (DEAD_LETTERED, topic)), None)
         known = context.cluster.topics.get(topic)
-        resent = set() if known is None else context.findings.resent.positions(known)
+        resent = set() if known is None else context.findings.memory.resent.positions(known)
 
         def read(job: Job) -> Iterator[ListedRecord]:
             for record in source.read(job.cancelled, lambda *_: None):

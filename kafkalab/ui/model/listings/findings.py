@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
+from functools import partial
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.core.links import Link, LinkKind
@@ -20,10 +23,21 @@ def link_of(finding: Finding) -> Link:
 
 def labeled_text(cluster: ClusterModel, finding: Finding) -> str:
     """Return a finding's translated text, with the first mention of each application's name replaced by its label."""
-    text = tr_message(finding.text)
-    others = (name for name in cluster.applications if name != finding.application and name in text)
-    for name in (finding.application, *others):
-        label = cluster.label_of(name)
+    return _with_labels(_labels_in(cluster, finding), tr_message(finding.text))
+
+
+def labeled_message(cluster: ClusterModel, finding: Finding) -> str:
+    """Like :func:`labeled_text`, but the text is not translated yet."""
+    return edited(finding.text, partial(_with_labels, _labels_in(cluster, finding)))
+
+
+def _labels_in(cluster: ClusterModel, finding: Finding) -> dict[str, str]:
+    others = (name for name in cluster.applications if name in finding.text)
+    return {name: cluster.label_of(name) for name in (finding.application, *others)}
+
+
+def _with_labels(labels: Mapping[str, str], text: str) -> str:
+    for name, label in labels.items():
         # A client id that equals the label would only repeat it.
         if found := re.search(rf"(?<!\S){re.escape(name)}(?![\w.-]*\w)(?: \({re.escape(label)}\))?", text, flags=re.ASCII):
             text = text[: found.start()] + label + text[found.end() :]

@@ -98,7 +98,7 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, held: RecordCount, resent
     leaders = filter(None, (partition.leader_replica for partition in topic.partitions.values()))
     is_handled = resent >= count + sum(max(0, leader.empty_offsets) for leader in leaders)
     if resent:
-        headline += " " + trn("{n} was resent from this window.", "{n} were resent from this window.", min(resent, count))
+        headline += " " + trn("{n} was resent from this app.", "{n} were resent from this app.", min(resent, count))
     show = NoticeAction(tr("Show them"), "record", topic.link, (topic.name,))
     if latest is not None:
         cause = tr("The latest: {finding}").format(finding=labeled_text(cluster, latest))

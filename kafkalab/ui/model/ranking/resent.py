@@ -1,4 +1,4 @@
-"""Remembers which records were resent from this window. They stay in their topic, so the cluster cannot tell."""
+"""Remembers which records were resent from the app. They stay in their topic, so the cluster cannot tell."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.incidents import StoredResend
 from kafkalab.ui.model.core.entities import Topic
 
 RESENDS_KEPT_MAX: Final = 1_000
@@ -44,6 +45,22 @@ class ResentRecords:
                 if resend.at_ms <= at_ms and (partition := topic.partitions.get(number)) is not None:
                     count += len(offsets) - bisect_left(offsets, partition.log_start_offset)
         return count
+
+    def to_store(self) -> tuple[StoredResend, ...]:
+        """Return the resends, the latest first."""
+        return tuple(
+            StoredResend(topic_id=resend.topic_id, partition=partition, offsets=tuple(offsets))
+            for resend in reversed(self._resends)
+            for partition, offsets in resend.offsets.items()
+        )
+
+    def restore(self, stored: Sequence[StoredResend]) -> None:
+        """Add the resends of earlier runs. They count at every time to which the window can rewind."""
+        by_topic: dict[str, dict[int, set[int]]] = {}
+        for each in reversed(stored):
+            by_topic.setdefault(each.topic_id, {}).setdefault(each.partition, set()).update(each.offsets)
+        for topic_id, partitions in by_topic.items():
+            self._resends.append(_Resend(0.0, topic_id, {number: sorted(offsets) for number, offsets in partitions.items()}))
 
     def _of(self, topic: Topic) -> Iterator[_Resend]:
         return (resend for resend in self._resends if resend.topic_id == topic.topic_id)

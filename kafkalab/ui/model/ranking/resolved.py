@@ -6,14 +6,18 @@ from collections.abc import Iterator
 from typing import Final
 
 from kafkalab.analysis.ranking import Rank, resolved_problems
+from kafkalab.engine.common.texts import joined
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.states import NodeState
-from kafkalab.ui.model.listings.findings import labeled_text
+from kafkalab.ui.model.listings.findings import labeled_message
+from kafkalab.ui.model.listings.skips import is_unrepaired
 from kafkalab.ui.model.ranking.entry import Resolved
 from kafkalab.ui.model.ranking.of_cluster import OUTAGE, loss_words
-from kafkalab.ui.model.state.episodes import OutageEpisode, StateEpisode
+from kafkalab.ui.model.state.episodes import OutageEpisode, StateEpisode, record_of
 
+RECORDS_TOLD_MAX: Final = 5
 _FAILURES: Final = {
     NodeState.KILLED: translatable("{node} was killed."),
     NodeState.CRASHED: translatable("{node} crashed."),
@@ -38,18 +42,34 @@ def _of_outage(episode: OutageEpisode) -> Resolved:
 
 def _of_state(cluster: ClusterModel, episode: StateEpisode) -> Resolved:
     problem = episode.problem
-    if problem.findings and problem.findings[0].is_warning:
-        text = labeled_text(cluster, problem.findings[0])
+    explanation = episode.explanation
+    label = cluster.label_of(problem.application)
+    if explanation is not None:
+        message = joined((labeled_message(cluster, explanation), _other_records(episode, explanation)), " ")
     elif problem.state == "vanished":
-        text = tr("{application} exited without leaving its group.").format(application=cluster.label_of(problem.application))
+        message = translatable("{application} exited without leaving its group.").format(application=label)
     else:
-        text = f"{cluster.label_of(problem.application)}: {tr_message(episode.reason)}"
-    return Resolved((problem.key, episode.since_ms), problem.rank, episode.since_ms, episode.until_ms, text, episode.worst_ms)
+        message = joined((label, episode.reason), ": ")
+    key = (problem.key, episode.since_ms)
+    return Resolved(key, problem.rank, episode.since_ms, episode.until_ms, tr_message(message), episode.worst_ms, message)
+
+
+def _other_records(episode: StateEpisode, explanation: Finding) -> str:
+    others = [record for record in episode.records if record != record_of(explanation)]
+    if not others:
+        return ""
+    name = translatable("offset {first} of {partition}")
+    records = joined(name.format(first=each.offset, partition=each._replace(offset=None)) for each in others[:RECORDS_TOLD_MAX])
+    if more := len(others[RECORDS_TOLD_MAX:]) + episode.omitted_records:
+        records = translatable("{names} and {count} more").format(names=records, count=more)
+    return translatable("It may also have failed on {records}.").format(records=records)
 
 
 def _of_findings(cluster: ClusterModel) -> Iterator[Resolved]:
-    warnings = (finding for finding in cluster.findings if finding.is_warning and finding.is_resolved)
+    ended = (finding for finding in cluster.findings if finding.is_warning and finding.is_resolved)
+    warnings = (finding for finding in ended if not is_unrepaired(cluster, finding))
     for problem in resolved_problems(cluster.episodes.untold(warnings)):
         first = problem.findings[0]
         until_ms = max(finding.last_ms for finding in problem.findings)
-        yield Resolved(first.key, Rank.WARNING, first.first_ms, until_ms, labeled_text(cluster, first), until_ms)
+        message = labeled_message(cluster, first)
+        yield Resolved(first.key, Rank.WARNING, first.first_ms, until_ms, tr_message(message), until_ms, message)

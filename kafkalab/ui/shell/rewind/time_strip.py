@@ -220,7 +220,7 @@ class TimeStrip(QWidget):
             text = joined((worst.sentence, worst.cause), " ") if worst.key == OUTAGE else worst.sentence
             return _News(worst.since_ms, worst.sign.glyph, worst.sign.tone, text)
         row = next((row for row in reversed(cluster.timeline) if not row.is_routine), None)
-        ended = next(iter(context.findings.resolved()), None)
+        ended = next((entry for entry in context.findings.resolved() if entry.worst_ms is not None), None)
         if ended is not None and not context.hides_banner and (row is None or row.at_ms < ended.until_ms + AFTERMATH_MS):
             return _News(ended.until_ms, "✓", Tone.OK, tr("Resolved: {problem}").format(problem=ended.text))
         return _News() if row is None else self._of_row(row)

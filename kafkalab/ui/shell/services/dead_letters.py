@@ -43,7 +43,8 @@ def note_resent(context: WindowContext, records: Sequence[ListedRecord]) -> None
     cluster = context.player.history.live
     for name in {record.topic for record in records} & cluster.topics.keys():
         positions = ((record.partition, record.offset) for record in records if record.topic == name)
-        context.findings.resent.add(cluster.topics[name], positions, cluster.now_ms)
+        context.findings.memory.resent.add(cluster.topics[name], positions, cluster.now_ms)
+    context.findings.memory.on_change()
     context.findings.invalidate()
 
 

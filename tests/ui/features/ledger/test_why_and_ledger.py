@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QSettings, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 from syrupy.assertion import SnapshotAssertion
 
@@ -20,6 +20,7 @@ from kafkalab.engine.telemetry.levels import FindingsKey
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.findings.counter import FindingsCounter
+from kafkalab.ui.features.ledger.tab import LedgerTab
 from kafkalab.ui.features.why.panel import WhyPanel
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
@@ -35,6 +36,7 @@ from tests.support.window.findings import first_about
 from tests.support.window.pictures import failover_of
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.ui.model.listings.test_findings import finding
+from tests.ui.model.ranking.test_incidents import skip
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
@@ -249,6 +251,19 @@ def test_a_growing_loss_has_one_row_and_its_cause_chain_survives_rewind(qtbot: Q
         window.refresh()
         assert window.context.is_past and not window.cluster.nodes[2].fenced
         assert chain(window) == steps and steps[:2] == ["broker 2 killed", "broker 2 fenced"]
+
+
+def test_the_ledger_tells_of_skipped_records_that_it_does_not_count(window: MainWindow, snapshot: SnapshotAssertion) -> None:
+    model = window.cluster
+    window.context.show_link(Link.topic("orders"))
+    window.context.show_page(TOPIC, "ledger")
+    window.refresh()
+    tab = next(each for each in window.findChildren(LedgerTab) if each.isVisible())
+    assert tab.uncounted.isHidden()
+    window.apply(model.apply([], {FindingsKey(): FindingsLevel(findings=(skip(model),))}, 0, model.now_ms + 1))
+    window.refresh()
+    assert tab.uncounted.isVisible()
+    assert [str.__str__(tab.uncounted.text()), *(each.text() for each in tab.findChild(EmptyState).findChildren(QLabel))] == snapshot
 
 
 def test_a_hint_about_the_cluster_is_only_in_the_list(window: MainWindow) -> None:

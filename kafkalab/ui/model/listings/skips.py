@@ -1,0 +1,54 @@
+"""Selects the findings about skipped records, for the ranked list and the Ledger tab."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from kafkalab.analysis.ranking import Problem
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.ui.language import tr_message, trn
+from kafkalab.ui.model.state.ledger import Scope
+
+if TYPE_CHECKING:
+    from kafkalab.ui.model.cluster import ClusterModel
+
+
+def is_unrepaired(cluster: ClusterModel, finding: Finding) -> bool:
+    """Whether a finding has skipped records that still matter. They do not once their topic or their group has been deleted."""
+    topic = cluster.topics.get(finding.topic)
+    if finding.skipped is None or topic is None or topic.topic_id != finding.skipped.topic_id:
+        return False
+    # A group that has no members and has never committed does not exist, although a consumer may be reading with its id.
+    return finding.group in cluster.groups or not finding.is_resolved
+
+
+def is_about_skips(problem: Problem) -> bool:
+    """Whether a problem consists only of findings about skipped records."""
+    return problem.state is None and all(finding.skipped is not None for finding in problem.findings)
+
+
+def skipped_ms(finding: Finding) -> float:
+    """When the latest of a finding's skipped records was found, or 0 if it has none."""
+    return 0.0 if finding.skipped is None else finding.skipped.last_ms
+
+
+def urgency(finding: Finding) -> tuple[bool, float]:
+    """A sort key that puts warnings first, and then the latest skips."""
+    return not finding.is_warning, -skipped_ms(finding)
+
+
+def skips_in(cluster: ClusterModel, scope: Scope) -> list[Finding]:
+    """Return the findings about the skipped records in a part of the ledger. The ledger itself does not count them."""
+    found = (finding for finding in cluster.findings if is_unrepaired(cluster, finding))
+    return [finding for finding in found if scope.topic in ("", finding.topic) and scope.has_group(finding.group)]
+
+
+def uncounted_words(findings: Sequence[Finding]) -> str:
+    """Say how many skipped records the ledger leaves out, and why they were skipped."""
+    return trn(
+        "Findings reports {n} skipped record that these counts leave out: {reasons}.",
+        "Findings reports {n} skipped records that these counts leave out: {reasons}.",
+        sum(finding.skipped.records for finding in findings if finding.skipped is not None),
+        reasons=", ".join(sorted({tr_message(finding.title) for finding in findings})),
+    )

@@ -1,0 +1,218 @@
+"""Tests that an incident keeps its best explanation and its records, also across a restart of the app."""
+
+from dataclasses import replace
+
+import pytest
+
+from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
+from kafkalab.lab.data_dir.incidents_file import encode_incidents, read_incidents
+from kafkalab.ui import language
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.ranking.of_skips import APPLICATIONS_APART_MAX
+from kafkalab.ui.model.ranking.ranked_list import RankedList
+from kafkalab.ui.model.ranking.resolved import RECORDS_TOLD_MAX
+from tests.support.window import telemetry_samples as samples
+from tests.ui.model.listings.test_findings import finding
+from tests.ui.window.test_ranked_findings import tell
+
+VANISHED = {"has_abandoned_group": True}
+
+
+@pytest.fixture
+def model():
+    return ClusterModel()
+
+
+@pytest.fixture
+def cluster(model):
+    return samples.running(model)
+
+
+@pytest.fixture
+def findings(model, cluster):
+    return RankedList(model)
+
+
+@pytest.fixture
+def restart(model, tmp_path):
+    def restart(findings):
+        """Return the list of a new run, in which the cluster reports no findings."""
+        path = tmp_path / "incidents"
+        path.write_bytes(encode_incidents(findings.memory.to_store(model, findings.resolved())))
+        model.episodes.past_states.clear()
+        model.findings = ()
+        model.problems = ()
+        later = RankedList(model)
+        later.memory.restore(read_incidents(path))
+        return later
+
+    return restart
+
+
+def cause(kind, offset=-1, **fields):
+    text = f"{kind} at {offset}."
+    return replace(finding(kind, "billing", application="flights"), text=text, topic="orders", partition=0, offset=offset, **fields)
+
+
+def skip(model, end=10, **fields):
+    skipped = SkippedRecords(model.topics["orders"].topic_id, end - 3, (SkippedRange(0, 3, end),), model.now_ms)
+    return replace(cause("began-at-end"), **{"title": "Started late", "severity": "hint", "is_over": True, "skipped": skipped} | fields)
+
+
+def ranks(findings):
+    return [entry.rank for entry in findings.entries]
+
+
+def texts(findings):
+    return [entry.text for entry in findings.resolved()]
+
+
+@pytest.mark.parametrize("sequel", [cause("never-left", severity="hint"), cause("missed-heartbeats"), cause("stopped-consuming")])
+def test_a_resolved_row_keeps_its_best_explanation(model, findings, sequel):
+    best = cause("quits-after-batch", 12)
+    tell(model, "exited", best, **VANISHED)
+    tell(model, "exited", replace(best, is_over=True), sequel, **VANISHED)
+    tell(model, "ok")
+    assert texts(findings) == [best.text]
+
+
+def test_a_better_explanation_replaces_a_vague_one(model, findings):
+    tell(model, "stuck", cause("no-progress", 12))
+    tell(model, "stuck", cause("same-offset", 12))
+    tell(model, "ok")
+    assert texts(findings) == [cause("same-offset", 12).text]
+
+
+def test_a_slow_consumer_that_crashes_is_resolved_as_a_crash(model, findings):
+    tell(model, "falling-behind", cause("falling-behind"))
+    tell(model, "exited", **VANISHED)
+    tell(model, "ok")
+    (row,) = findings.resolved()
+    assert row.rank is Rank.ERROR
+    assert cause("falling-behind").text not in row.text
+
+
+def test_a_crash_loop_keeps_each_of_its_records(model, findings, snapshot):
+    for offset in range(RECORDS_TOLD_MAX + 3):
+        tell(model, "exited", cause("quits-after-batch", offset, first_ms=model.now_ms))
+        tell(model, "ok")
+    assert texts(findings) == snapshot
+
+
+def test_a_corrected_record_is_not_kept(model, findings):
+    tell(model, "stuck", cause("no-progress", 10))
+    tell(model, "stuck", cause("no-progress", 12))
+    tell(model, "ok")
+    assert texts(findings) == [cause("no-progress", 12).text]
+
+
+@pytest.mark.parametrize("is_over", [False, True])
+@pytest.mark.parametrize(("severity", "rank"), [("hint", Rank.ADVICE), ("warning", Rank.WARNING)])
+def test_skipped_records_are_one_entry_until_it_is_dismissed(model, findings, severity, rank, is_over):
+    tell(model, "ok", skip(model, severity=severity, is_over=is_over))
+    assert ranks(findings) == [rank]
+    assert not findings.resolved()
+    assert findings.about([Link.application("flights")]) == findings.entries
+    findings.dismiss(findings.entries[0])
+    assert not findings.entries
+
+
+def test_the_entry_leads_to_the_first_record(model, findings):
+    tell(model, "ok", skip(model, offset=9))
+    assert [action.subject for action in findings.entries[0].actions if action.action == "record"] == [("orders", 0, 3)]
+
+
+def test_a_dismissed_entry_returns_with_new_records(model, findings):
+    tell(model, "ok", skip(model))
+    findings.dismiss(findings.entries[0])
+    tell(model, "ok", skip(model, end=11))
+    assert ranks(findings) == [Rank.ADVICE]
+
+
+def test_a_dismissed_entry_does_not_return_when_a_finding_goes(model, findings):
+    older = skip(model, subject="older")
+    tell(model, "ok", older)
+    tell(model, "ok", older, skip(model))
+    findings.dismiss(findings.entries[0])
+    tell(model, "ok", older)
+    assert not findings.entries
+
+
+def test_a_crash_that_skips_a_record_is_not_listed_twice(model, findings):
+    tell(model, "exited", skip(model, kind="crash-skips-record", severity="warning", is_over=False))
+    assert ranks(findings) == [Rank.ERROR]
+
+
+@pytest.mark.parametrize("change", ["topic deleted", "topic recreated", "group deleted"])
+def test_the_entry_goes_with_its_topic_or_its_group(model, findings, change):
+    tell(model, "ok", skip(model))
+    if change == "topic deleted":
+        del model.topics["orders"]
+    elif change == "topic recreated":
+        model.topics["orders"].topic_id = "another"
+    else:
+        del model.groups["billing"]
+    assert not findings.entries
+
+
+@pytest.mark.parametrize(("applications", "entries"), [(APPLICATIONS_APART_MAX, APPLICATIONS_APART_MAX), (50, 1)])
+def test_the_clients_of_a_test_suite_share_one_entry(model, findings, applications, entries):
+    tell(model, "ok", *(skip(model, application=f"test-{number}") for number in range(applications)))
+    assert len(findings.entries) == entries
+
+
+def test_a_resolved_row_survives_restarts_until_the_list_is_cleared(model, findings, restart):
+    tell(model, "exited", cause("quits-after-batch", 12))
+    tell(model, "ok")
+    (before,) = findings.resolved()
+    later = restart(restart(findings))
+    assert later.resolved() == [before._replace(key=later.resolved()[0].key, worst_ms=None)]
+    later.clear()
+    assert not restart(later).resolved()
+
+
+def test_a_stored_row_follows_the_language(model, findings, restart, monkeypatch):
+    text = translatable("It failed on {offset}.").format(offset=12)
+    tell(model, "exited", replace(cause("quits-after-batch", 12), text=text))
+    tell(model, "ok")
+    monkeypatch.setattr(language, "_forms", {(text.template, ""): ["{offset}: failed"]})
+    later = restart(findings)
+    assert texts(later) == ["12: failed"]
+    monkeypatch.setattr(language, "_forms", {})
+    assert texts(restart(later)) == [text]
+
+
+def test_skipped_records_survive_restarts_until_they_are_dismissed(model, findings, restart):
+    tell(model, "ok", skip(model, severity="warning"))
+    later = restart(restart(findings))
+    assert ranks(later) == [Rank.WARNING]
+    later.dismiss(later.entries[0])
+    assert not restart(later).entries
+
+
+def test_stored_records_are_not_listed_once_they_are_deleted(model, findings, restart):
+    tell(model, "ok", skip(model))
+    model.partition("orders", 0).leader_replica.log_start_offset = 10
+    assert not restart(findings).entries
+
+
+def test_resent_records_survive_restarts(model, findings, restart):
+    topic = model.topics["orders"]
+    findings.memory.resent.add(topic, [(0, 4), (1, 2)], model.now_ms)
+    findings.memory.resent.add(topic, [(0, 1)], model.now_ms)
+    resent = restart(restart(findings)).memory.resent
+    assert resent.positions(topic) == {(0, 1), (0, 4), (1, 2)}
+    assert resent.count(topic, 0.0) == 3
+    assert not resent.positions(replace(topic, topic_id="recreated"))
+
+
+def test_dead_letters_stay_dismissed_across_restarts_until_more_arrive(model, cluster, findings, restart):
+    tell(model, "ok", dead_letter_topics=("orders",))
+    findings.dismiss(findings.entries[0])
+    later = restart(restart(findings))
+    assert not later.entries
+    cluster.run(model, 2_000)
+    assert [entry.key for entry in later.entries] == [(DEAD_LETTERED, "orders")]
