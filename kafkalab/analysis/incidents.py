@@ -33,8 +33,8 @@ class StoredText:
             return cls(plain)
         if text.values is None:
             return cls(plain, text.template, text.meaning)
-        values = {name: cls.of(value) if isinstance(value, str) else value for name, value in text.values.items()}
-        return cls(plain, text.template, text.meaning, values)
+        values = text.values.items()
+        return cls(plain, text.template, text.meaning, {name: cls.of(each) if isinstance(each, str) else each for name, each in values})
 
     def restored(self) -> str:
         """Return the string, which is translatable if the original was."""
