@@ -13,6 +13,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QTabBar
 from pytestqt.qtbot import QtBot
 
+from kafkalab import Lab
 from kafkalab.analysis.incidents import StoredIncidents, StoredResolved, StoredText
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
 from kafkalab.app.last_cluster import KEY_SETTING
@@ -26,6 +27,7 @@ from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forgetting import ForgetDialog
 from kafkalab.ui.features.clusters.start_page import StartPage
 from kafkalab.ui.model.core.applications import NOT_RUNNING
+from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.entry import FINDINGS, Entry
 from kafkalab.ui.model.ranking.of_skips import SkipKey
@@ -170,6 +172,22 @@ def test_skipped_records_and_resolved_problems_are_listed_again_until_they_are_c
 
     use_program(shop_options(home), home, first)
     use_program(shop_options(home), home, second)
+    assert incidents_file.read_incidents(path) == StoredIncidents()
+
+
+def test_an_attached_cluster_keeps_its_resolved_problems_beside_its_entry(home: Path) -> None:
+    library = Library(home / "saved-clusters", home / "data" / "cluster")
+    ended = StoredResolved(rank="error", since_ms=1_000.0, until_ms=2_000.0, text=StoredText("It was stuck."))
+
+    def script(user: User) -> Steps:
+        yield lambda: bool(user.session.cluster.brokers)
+        assert [entry.text for entry in user.session.window.context.findings.resolved()] == ["It was stuck."]
+        user.trigger("findings.clear")
+
+    with Lab(1, 1, combined=True) as lab:
+        path = library.incidents_file(library.attach("staging", lab.bootstrap_servers, is_read_only=True))
+        path.write_bytes(incidents_file.encode_incidents(StoredIncidents(resolved=(ended,))))
+        use_program(Attachment(lab.bootstrap_servers, is_read_only=True), home, script)
     assert incidents_file.read_incidents(path) == StoredIncidents()
 
 

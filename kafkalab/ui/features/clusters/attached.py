@@ -39,7 +39,6 @@ _NEED_NODES: Final = (
     "cluster.restart_down",
     "requests.",
     "rules.",
-    "findings.",
     "java.",
     "schemas.start",
     "schemas.stop",

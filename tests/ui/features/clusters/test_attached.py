@@ -104,7 +104,7 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         assert any("Requests cannot be captured" in label.text() for label in window.stage.findChildren(QLabel) if label.isVisible())
         assert "as a client" in user.why_not("requests.clear")
         assert not {"Rules", "Held"} & window.stage.pages.keys() and window.stage.head.button_of("rules.add") is None
-        assert all("as a client" in user.why_not(name) for name in ("rules.add", "rules.break", "rules.hold_next", "findings.clear"))
+        assert all("as a client" in user.why_not(name) for name in ("rules.add", "rules.break", "rules.hold_next"))
         lab.stop(2)
         yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)
         assert lab.describe().node(1).address in window.gateway.bootstrap_servers()
