@@ -42,6 +42,8 @@ class Source(IntEnum):
     GROUPS = auto()
     DEAD_LETTERS = auto()
     """Dead-letter topics in which records are arriving."""
+    SKIPS = auto()
+    """Findings about records that a group has skipped."""
     RECORDS = auto()
     IDLE_DEAD_LETTERS = auto()
 
@@ -100,6 +102,8 @@ class Problem(NamedTuple):
     def source(self) -> Source:
         if self.state is None and self.findings[0].kind == DEAD_LETTERED:
             return Source.DEAD_LETTERS
+        if self.state is None and all(finding.skipped is not None for finding in self.findings):
+            return Source.SKIPS
         return Source.APPLICATIONS
 
 
@@ -136,6 +140,11 @@ def ranked_groups(statuses: Mapping[str, GroupStatus]) -> dict[str, Rank]:
 
 def outage_rank(*, has_stopped_work: bool) -> Rank:
     return Rank.ERROR if has_stopped_work else Rank.WARNING
+
+
+def finding_rank(finding: Finding) -> Rank:
+    """Return the rank of a finding that explains no state."""
+    return Rank.WARNING if _is_serious(finding) else Rank.ADVICE
 
 
 def dead_letter_rank(*, is_handled: bool) -> Rank:
@@ -233,7 +242,7 @@ def _problems_of(name: str, summary: ApplicationSummary | None, findings: Sequen
             by_cause[_cause_of(finding)].append(finding)
     for related in by_cause.values():
         related.sort(key=lambda finding: (not finding.is_warning, finding.first_ms))
-        yield Problem(Rank.WARNING if _is_serious(related[0]) else Rank.ADVICE, name, findings=tuple(related))
+        yield Problem(finding_rank(related[0]), name, findings=tuple(related))
 
 
 def _explanations(state: State, findings: Iterable[Finding]) -> list[Finding]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from kafkalab.analysis.ranking import Problem
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr_message, trn
 from kafkalab.ui.model.state.ledger import Scope
@@ -21,11 +20,6 @@ def is_unrepaired(cluster: ClusterModel, finding: Finding) -> bool:
         return False
     # A group that has no members and has never committed does not exist, although a consumer may be reading with its id.
     return finding.group in cluster.groups or not finding.is_resolved
-
-
-def is_about_skips(problem: Problem) -> bool:
-    """Whether a problem consists only of findings about skipped records."""
-    return problem.state is None and all(finding.skipped is not None for finding in problem.findings)
 
 
 def skipped_ms(finding: Finding) -> float:

@@ -16,7 +16,6 @@ from kafkalab.ui.model.diagnoses.error_rules import advice_of, error_words
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.listings.application_errors import last_error
 from kafkalab.ui.model.listings.findings import labeled_text, link_of
-from kafkalab.ui.model.listings.skips import is_about_skips
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.why import ErrorOf
 
@@ -26,7 +25,7 @@ _MISSPELLED: Final = "topic-by-typo"
 
 
 def application_entries(cluster: ClusterModel) -> Iterator[Entry]:
-    """Yield an entry for each problem that is not a symptom of an outage. Dead letters are left to their topic's entry."""
+    """Yield an entry for each problem that is not a symptom of an outage. Dead letters and skipped records have entries of their own."""
     for problem in cluster.problems:
         age_ms = cluster.now_ms - cluster.episodes.since_ms(problem)
         if problem.source is Source.APPLICATIONS and is_listed(problem, age_ms, cluster.outage_rank):

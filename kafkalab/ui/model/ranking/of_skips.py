@@ -6,14 +6,14 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.ranking import Source, finding_rank
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.listings.findings import labeled_text, link_of
-from kafkalab.ui.model.listings.skips import is_about_skips, is_unrepaired, skipped_ms, urgency
+from kafkalab.ui.model.listings.skips import is_unrepaired, skipped_ms, urgency
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.ranking.of_applications import finding_actions
 
@@ -36,7 +36,7 @@ def skip_entries(cluster: ClusterModel, earlier: Iterable[Finding], is_dismissed
     :param earlier: the findings from before the cluster's start.
     :param is_dismissed: whether the user had dismissed a finding by a given time.
     """
-    explaining = {finding.key for problem in cluster.problems if not is_about_skips(problem) for finding in problem.findings}
+    explaining = {finding.key for problem in cluster.problems if problem.source is not Source.SKIPS for finding in problem.findings}
     found = [finding for finding in cluster.findings if finding.skipped is not None and finding.key not in explaining]
     found += (finding for finding in earlier if _has_records_left(cluster, finding))
     by_key: defaultdict[SkipKey, list[Finding]] = defaultdict(list)
@@ -77,7 +77,7 @@ def _entry(cluster: ClusterModel, key: SkipKey, findings: Sequence[Finding]) -> 
         pages = frozenset(Link.group(finding.group) for finding in findings)
     return Entry(
         key=key,
-        rank=Rank.WARNING if first.is_warning else Rank.ADVICE,
+        rank=finding_rank(first),
         title=title,
         headline=texts[0],
         cause=tr_message(first.advice),
