@@ -119,6 +119,10 @@
       <translation>KafkaLab에 토픽 읽기 권한이 없습니다. 이 오프셋에는 트랜잭션 마커나 중단된 레코드만 있을 수도 있습니다.</translation>
     </message>
     <message>
+      <source>It has never committed there. Its handler may be blocked, or it may not commit at all.</source>
+      <translation>여기서는 한 번도 커밋하지 않았습니다. 핸들러가 막혔거나, 원래 커밋하지 않는 것일 수 있습니다.</translation>
+    </message>
+    <message>
       <source>Its members may be restarting one after another.</source>
       <translation>멤버가 차례로 재시작하는 중일 수 있습니다.</translation>
     </message>
@@ -179,6 +183,10 @@
       <translation>{span} 동안 {partition}에 새 오프셋을 커밋하지 않았으며, {topic}의 랙은 {lag:,}입니다.</translation>
     </message>
     <message>
+      <source>It has stopped fetching {partition}, and has not committed the records that it received.</source>
+      <translation>{partition} 페치를 멈췄고, 받은 레코드를 커밋하지 않았습니다.</translation>
+    </message>
+    <message>
       <source>It has fetched no new records from {partition} in {span}, and has a lag of {lag:,} on {topic}.</source>
       <translation>{span} 동안 {partition}에서 새 레코드를 페치하지 않았으며, {topic}의 랙은 {lag:,}입니다.</translation>
     </message>
@@ -193,6 +201,10 @@
     <message>
       <source>It read {topic} without joining a group, and has left records unread. It may have finished, or may come back.</source>
       <translation>그룹에 참여하지 않고 {topic}을(를) 읽었으며 읽지 않은 레코드가 남아 있습니다. 작업을 마쳤거나 다시 읽으러 올 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>An instance that read {topic} in group {group} has exited, and no other has taken over its records.</source>
+      <translation>그룹 {group}에서 {topic}을(를) 읽던 인스턴스가 종료되었고, 그 레코드를 넘겨받은 인스턴스가 없습니다.</translation>
     </message>
     <message>
       <source>It has fetched records from {topic} and has not committed them, so it may not have processed them.</source>
@@ -243,8 +255,8 @@
       <translation>랙 {lag:,}을(를) 처리하는 중입니다.</translation>
     </message>
     <message>
-      <source>It keeps up with the records that arrive.</source>
-      <translation>도착하는 레코드를 제때 처리하고 있습니다.</translation>
+      <source>Its commits keep up with the records that arrive.</source>
+      <translation>커밋이 도착하는 레코드를 따라가고 있습니다.</translation>
     </message>
     <message>
       <source>It reads parts of {topic} without joining a group.</source>
@@ -286,12 +298,8 @@
   <context>
     <name>kafkalab/analysis/applications/stoppages.py</name>
     <message>
-      <source>Fewer records wait than it usually commits at once, so it may be collecting a batch.</source>
-      <translation>대기 중인 레코드가 평소 한 번에 커밋하는 양보다 적으므로 배치를 모으는 중일 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>It may have finished its work, or may come back for these records.</source>
-      <translation>작업을 마쳤거나 이 레코드를 다시 읽으러 올 수 있습니다.</translation>
+      <source>Its handler may be blocked at its first records, or it may be busy or have finished.</source>
+      <translation>핸들러가 첫 레코드에서 막혔거나, 작업 중이거나, 이미 끝났을 수 있습니다.</translation>
     </message>
     <message>
       <source>Only its fetches show its progress, so it may also be busy, or have paused or finished.</source>
@@ -302,12 +310,23 @@
       <translation>그 파티션에서 더 이상 페치하지 않습니다. 폴링을 멈췄거나 일부러 파티션을 일시 중지했을 수 있습니다.</translation>
     </message>
     <message>
-      <source>It has fetched further, and its usual time between commits is unknown, so it may just commit rarely.</source>
-      <translation>그 뒤의 레코드도 페치했고 평소 커밋 간격을 알 수 없으므로, 단지 드물게 커밋하는 것일 수 있습니다.</translation>
-    </message>
-    <message>
       <source>It still writes records, so it may be working through a long batch.</source>
       <translation>아직 레코드를 쓰고 있으므로 긴 배치를 처리하는 중일 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/applications/verdicts.py</name>
+    <message>
+      <source>Its usual time between commits is unknown, so it may just commit rarely.</source>
+      <translation>평소 커밋 간격을 알 수 없으므로, 커밋을 드물게 하는 것일 수도 있습니다.</translation>
+    </message>
+    <message>
+      <source>Fewer records wait than it usually commits at once, so it may be collecting a batch.</source>
+      <translation>대기 중인 레코드가 평소 한 번에 커밋하는 양보다 적으므로 배치를 모으는 중일 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>It may have finished its work, or may come back for these records.</source>
+      <translation>작업을 마쳤거나 이 레코드를 다시 읽으러 올 수 있습니다.</translation>
     </message>
   </context>
   <context>
@@ -487,6 +506,10 @@
     <message>
       <source>{fetched} in the latest session</source>
       <translation>최근 세션에서 {fetched}</translation>
+    </message>
+    <message>
+      <source>fetched up to offset {offset}</source>
+      <translation>오프셋 {offset}까지 페치</translation>
     </message>
     <message>
       <source>fetched no records at offset {offset}</source>
@@ -1029,6 +1052,10 @@
   <context>
     <name>kafkalab/analysis/findings/diagnoses/commits.py</name>
     <message>
+      <source>Its handler may be blocked at offset {offset} of {partition}. Rule that out first, because auto-commit would skip the record.</source>
+      <translation>핸들러가 {partition}의 오프셋 {offset}에서 막혔을 수 있습니다. 자동 커밋을 켜면 이 레코드를 건너뛰게 되므로 이것부터 확인하세요.</translation>
+    </message>
+    <message>
       <source>Never commits</source>
       <translation>커밋하지 않음</translation>
     </message>
@@ -1347,6 +1374,29 @@
     <message>
       <source>Enable idempotence so that retries do not reorder records. See {setting}.</source>
       <translation>재시도해도 순서가 유지되도록 멱등성을 활성화하세요. {setting} 설정을 참고하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/findings/diagnoses/injected.py</name>
+    <message>
+      <source>Held up by a rule</source>
+      <translation>규칙 때문에 대기 중</translation>
+    </message>
+    <message>
+      <source>KafkaLab injected this fault. End it when you have seen how the application copes.</source>
+      <translation>KafkaLab이 주입한 장애입니다. 애플리케이션이 어떻게 대응하는지 확인한 뒤 장애를 해제하세요.</translation>
+    </message>
+    <message>
+      <source>Rule {rule} is holding up the {api} requests of {client}.</source>
+      <translation>규칙 {rule}이(가) {client}의 {api} 요청을 막고 있습니다.</translation>
+    </message>
+    <message>
+      <source>Rule {rule} dropped one {api} request of {client}, or its response. The client gets no more responses from node {node} until it reconnects.</source>
+      <translation>규칙 {rule}에 따라 {client}의 {api} 요청 또는 그 응답이 버려졌습니다. 클라이언트가 다시 연결할 때까지 노드 {node}의 응답을 받지 못합니다.</translation>
+    </message>
+    <message>
+      <source>End the fault</source>
+      <translation>장애 해제</translation>
     </message>
   </context>
   <context>
@@ -2178,6 +2228,10 @@
       <translation>{client}이(가) {span} 동안 {partition}에 새 오프셋을 커밋하지 않았으며, 그 파티션의 랙은 {lag:,}입니다.</translation>
     </message>
     <message>
+      <source>{client} has stopped fetching {partition}, and has not committed the records that it received.</source>
+      <translation>{client}이(가) {partition} 페치를 멈췄고, 받은 레코드를 커밋하지 않았습니다.</translation>
+    </message>
+    <message>
       <source>{client} has fetched no new records from {partition} in {span}, and has a lag of {lag:,} there.</source>
       <translation>{client}이(가) {span} 동안 {partition}에서 새 레코드를 페치하지 않았으며, 그 파티션의 랙은 {lag:,}입니다.</translation>
     </message>
@@ -2351,6 +2405,10 @@
       <translation>토픽을 구독한 뒤 반복해서 폴링하세요. 그룹에 참여하는 동안에는 폴링 결과가 비어 있습니다.</translation>
     </message>
     <message>
+      <source>It has not fetched from {partition} since it was assigned. It may be blocked, or may not poll.</source>
+      <translation>{partition}을(를) 할당받은 뒤로 페치하지 않았습니다. 막혔거나, 폴링하지 않는 것일 수 있습니다.</translation>
+    </message>
+    <message>
       <source>{client} was assigned partitions in group {group}, but did not fetch from them within {span}.</source>
       <translation>{client}에서 {group} 그룹의 파티션을 할당받았으나 {span} 동안 페치하지 않았습니다.</translation>
     </message>
@@ -2518,6 +2576,25 @@
     <message>
       <source>Unknown partitioner {name}. Use one of: {names}.</source>
       <translation>알 수 없는 파티셔너입니다: {name}. 다음 중 하나를 사용하세요: {names}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/findings/skipped.py</name>
+    <message>
+      <source>offset {first} of {partition}</source>
+      <translation>{partition}의 오프셋 {first}</translation>
+    </message>
+    <message>
+      <source>offsets {first}-{last} of {partition}</source>
+      <translation>{partition}의 오프셋 {first}-{last}</translation>
+    </message>
+    <message>
+      <source>{names} and {count} more</source>
+      <translation>{names} 외 {count}개</translation>
+    </message>
+    <message>
+      <source>All affected records: {records}.</source>
+      <translation>영향을 받은 모든 레코드: {records}.</translation>
     </message>
   </context>
   <context>

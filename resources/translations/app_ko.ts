@@ -157,6 +157,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/app/saved_incidents.py</name>
+    <message>
+      <source>This cluster's past problems are not remembered. {reason}</source>
+      <translation>이 클러스터의 지난 문제를 기억할 수 없습니다. {reason}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/app/saved_project.py</name>
     <message>
       <source>This cluster's applications are not remembered. {reason}</source>

@@ -1532,6 +1532,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/lab/data_dir/json_file.py</name>
+    <message>
+      <source>{path} is damaged. Fix it, or move it elsewhere.</source>
+      <translation>{path} 파일이 손상되었습니다. 파일을 고치거나 다른 곳으로 옮기세요.</translation>
+    </message>
+    <message>
+      <source>Cannot read {path}: {reason}</source>
+      <translation>{path} 파일을 읽을 수 없습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>{path} was written by a newer version of KafkaLab.</source>
+      <translation>{path} 파일은 더 새로운 버전의 KafkaLab에서 작성되었습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/lab/data_dir/kafka_folder.py</name>
     <message>
       <source>contains Apache Kafka logs, but no meta.properties file with a cluster id</source>
@@ -1592,21 +1607,6 @@
     <message>
       <source>The data directory {path} {reason}. Choose another directory, or inspect this one with: {command}</source>
       <translation>{path} 데이터 디렉터리: {reason}. 다른 디렉터리를 선택하거나 다음 명령으로 내용을 확인하세요: {command}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/lab/data_dir/project_file.py</name>
-    <message>
-      <source>{path} is damaged. Fix it, or move it elsewhere.</source>
-      <translation>{path} 파일이 손상되었습니다. 파일을 고치거나 다른 곳으로 옮기세요.</translation>
-    </message>
-    <message>
-      <source>Cannot read {path}: {reason}</source>
-      <translation>{path} 파일을 읽을 수 없습니다: {reason}</translation>
-    </message>
-    <message>
-      <source>{path} was written by a newer version of KafkaLab.</source>
-      <translation>{path} 파일은 더 새로운 버전의 KafkaLab에서 작성되었습니다.</translation>
     </message>
   </context>
   <context>

@@ -101,6 +101,10 @@
       <translation>{count} 항목으로 집계된 레코드가 없습니다.</translation>
     </message>
     <message>
+      <source>No lost, duplicated or reordered records were found.</source>
+      <translation>유실, 중복, 순서 바뀜이 발견된 레코드가 없습니다.</translation>
+    </message>
+    <message>
       <source>No lost, duplicated, reordered or skipped records were found.</source>
       <translation>유실, 중복, 순서 바뀜, 건너뜀이 발견된 레코드가 없습니다.</translation>
     </message>

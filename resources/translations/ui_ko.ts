@@ -1892,6 +1892,10 @@
       <source>not running</source>
       <translation>실행 안 됨</translation>
     </message>
+    <message>
+      <source>possibly behind</source>
+      <translation>뒤처졌을 수 있음</translation>
+    </message>
     <message numerus="yes">
       <source>{n} runs</source>
       <translation>
@@ -3508,6 +3512,15 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/listings/skips.py</name>
+    <message numerus="yes">
+      <source>Findings reports {n} skipped records that these counts leave out: {reasons}.</source>
+      <translation>
+        <numerusform>이 집계에 포함되지 않은 건너뛴 레코드 {n}개가 진단 결과에 있습니다: {reasons}.</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/log_view/deliveries.py</name>
     <message>
       <source>{count} accepted</source>
@@ -3855,8 +3868,12 @@
       <translation>비정상 종료됨</translation>
     </message>
     <message>
-      <source>possibly behind</source>
-      <translation>뒤처졌을 수 있음</translation>
+      <source>possibly blocked</source>
+      <translation>막혔을 수 있음</translation>
+    </message>
+    <message>
+      <source>failed to start</source>
+      <translation>시작 실패</translation>
     </message>
     <message>
       <source>exited abruptly</source>
@@ -3865,6 +3882,10 @@
     <message>
       <source>disconnected</source>
       <translation>연결 끊김</translation>
+    </message>
+    <message>
+      <source>KafkaLab cannot tell whether it was stopped on purpose.</source>
+      <translation>의도적으로 중지한 것인지는 KafkaLab이 알 수 없습니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} records are waiting for it.</source>
@@ -3911,18 +3932,6 @@
     <message>
       <source>Open the lesson</source>
       <translation>레슨 열기</translation>
-    </message>
-    <message>
-      <source>Rule {rule} dropped a request or its response. The client receives no more responses until it reconnects.</source>
-      <translation>규칙 {rule}에 따라 요청 또는 응답이 버려졌습니다. 클라이언트가 다시 연결할 때까지 응답이 없습니다.</translation>
-    </message>
-    <message>
-      <source>This client is not receiving responses from {node}.</source>
-      <translation>이 클라이언트는 {node}의 응답을 받지 못하고 있습니다.</translation>
-    </message>
-    <message>
-      <source>no response</source>
-      <translation>응답 없음</translation>
     </message>
     <message>
       <source>Why?</source>
@@ -4037,8 +4046,8 @@
   <context>
     <name>kafkalab/ui/model/ranking/of_group_statuses.py</name>
     <message>
-      <source>{group} is stuck at offset {offset} of {partition}.</source>
-      <translation>{group} 그룹이 {partition}의 오프셋 {offset}에서 멈춰 있습니다.</translation>
+      <source>{group} is stuck, and has not committed past offset {offset} of {partition}.</source>
+      <translation>{group}이(가) 멈췄으며, {partition}의 오프셋 {offset} 이후를 커밋하지 않았습니다.</translation>
     </message>
     <message>
       <source>{group} has stopped at offset {offset} of {partition}, and records are waiting.</source>
@@ -4049,6 +4058,10 @@
       <translation>{group} 그룹이 리밸런스를 반복하며 {partition}의 오프셋 {offset}에서 진행하지 못합니다.</translation>
     </message>
     <message>
+      <source>{group} is blocked by an open transaction.</source>
+      <translation>{group} 그룹이 트랜잭션을 기다리고 있습니다.</translation>
+    </message>
+    <message>
       <source>{group} is falling behind on {topic}.</source>
       <translation>{group} 그룹이 {topic}에서 뒤처지고 있습니다.</translation>
     </message>
@@ -4057,8 +4070,8 @@
       <translation>{group} 그룹은 더 이상 사용되지 않는 것 같습니다.</translation>
     </message>
     <message>
-      <source>{group} may be stuck at offset {offset} of {partition}.</source>
-      <translation>{group} 그룹이 {partition}의 오프셋 {offset}에서 멈췄을 수 있습니다.</translation>
+      <source>{group} may be stuck, and has not committed past offset {offset} of {partition}.</source>
+      <translation>{group}이(가) 멈췄을 수 있으며, {partition}의 오프셋 {offset} 이후를 커밋하지 않았습니다.</translation>
     </message>
     <message>
       <source>{group} has no member for {topic}, and records are waiting from offset {offset} of {partition}.</source>
@@ -4101,10 +4114,6 @@
     <message>
       <source>It commits offsets, but records arrive faster than it processes them.</source>
       <translation>오프셋을 커밋하지만 처리 속도보다 레코드가 빨리 들어옵니다.</translation>
-    </message>
-    <message>
-      <source>It commits offsets, but its oldest waiting record was old at {time}, and its lag has not shrunk.</source>
-      <translation>오프셋을 커밋하지만 {time}에 이미 오래된 레코드가 대기 중이었고 랙이 줄지 않았습니다.</translation>
     </message>
     <message>
       <source>It has no members, and the records after its offsets in {topic} are old or deleted.</source>
@@ -4227,9 +4236,9 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} were resent from this window.</source>
+      <source>{n} were resent from this app.</source>
       <translation>
-        <numerusform>이 창에서 {n}개를 재전송했습니다.</numerusform>
+        <numerusform>이 앱에서 {n}개를 재전송했습니다.</numerusform>
       </translation>
     </message>
     <message>
@@ -4243,6 +4252,23 @@
     <message>
       <source>Resend…</source>
       <translation>재전송…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/ranking/of_skips.py</name>
+    <message numerus="yes">
+      <source>{n} applications</source>
+      <translation>
+        <numerusform>애플리케이션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Show record</source>
+      <translation>레코드 보기</translation>
+    </message>
+    <message>
+      <source>Open {application}</source>
+      <translation>{application} 열기</translation>
     </message>
   </context>
   <context>
@@ -4266,6 +4292,18 @@
     <message>
       <source>{application} exited without leaving its group.</source>
       <translation>{application}: 그룹을 떠나지 않고 종료되었습니다.</translation>
+    </message>
+    <message>
+      <source>offset {first} of {partition}</source>
+      <translation>{partition}의 오프셋 {first}</translation>
+    </message>
+    <message>
+      <source>{names} and {count} more</source>
+      <translation>{names} 외 {count}개</translation>
+    </message>
+    <message>
+      <source>It may also have failed on {records}.</source>
+      <translation>다음 레코드에서도 실패했을 수 있습니다: {records}.</translation>
     </message>
   </context>
   <context>
