@@ -12,7 +12,7 @@ from enum import IntEnum, auto
 from typing import Final, Literal, NamedTuple, get_args
 
 from kafkalab.analysis.error_catalog import is_transient
-from kafkalab.analysis.findings.explanations import EXITS, EXPLANATIONS, State, explains
+from kafkalab.analysis.explanations import EXITS, EXPLANATIONS, State, explains
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus

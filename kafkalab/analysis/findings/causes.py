@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.findings.clients import Client
-from kafkalab.analysis.findings.explanations import explains
 from kafkalab.analysis.findings.skipped import combined, with_skipped_words
 from kafkalab.engine.telemetry.findings import Finding
 

@@ -29,7 +29,7 @@ CAUSE_LASTS_MS: Final = 30_000
 class ClientDiagnosis:
     """Detects one kind of problem. A subclass sets the class attributes and overrides the methods that it needs.
 
-    What a kind explains is declared in :mod:`~kafkalab.analysis.findings.explanations`.
+    What a kind explains is declared in :mod:`~kafkalab.analysis.explanations`.
     """
 
     kind: ClassVar[str]

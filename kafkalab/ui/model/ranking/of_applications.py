@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from kafkalab.analysis.findings.explanations import explains
+from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.ranking import Problem, Rank, Source, error_rank, is_listed, last_exit_status
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
+from kafkalab.analysis.explanations import EXPLANATIONS
 from kafkalab.analysis.findings.causes import root_causes
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
-from kafkalab.analysis.findings.explanations import EXPLANATIONS
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.errors import Errors

@@ -27,7 +27,7 @@ EXITS: Final[tuple[State, ...]] = ("crashed", "turned-away", "vanished", "gone")
 class Explains(NamedTuple):
     """What one kind of finding explains."""
 
-    states: Collection[State] = ()
+    states: tuple[State, ...] = ()
     """The finding shares one entry with these states of its application."""
     symptoms: Collection[str] = ()
     """The kinds of finding and the error names that it hides for the same client, group and topic. A hint hides only errors and hints."""
