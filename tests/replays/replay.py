@@ -89,17 +89,16 @@ def _describes(summary: ApplicationSummary, subject: Subject) -> bool:
 class _RecordedLogs:
     """Stands in for ``RecordFinder``. It returns only the batches that existed at the time of the round."""
 
-    def __init__(self, logs: Mapping[TopicPartition, bytes], view: LevelView, now_ms: float) -> None:
+    def __init__(self, logs: Mapping[TopicPartition, bytes], view: LevelView) -> None:
         self._logs = logs
         self._view = view
-        self._now_ms = now_ms
 
     def keep_only(self, positions: Sequence[Position]) -> None:
         pass
 
     def look_up(self, leader: int, positions: Sequence[Position]) -> dict[Position, Lookup]:
         recorded = (each for each in positions if (each.topic, each.partition) in self._logs)
-        return {each: find_waiting_record(self._batches(each), (), each.offset, self._now_ms) for each in recorded}
+        return {each: find_waiting_record(self._batches(each), (), each.offset) for each in recorded}
 
     def _batches(self, position: Position) -> bytes:
         log = self._logs[position.topic, position.partition]
@@ -122,7 +121,7 @@ def replay_polled(run: RecordedRun) -> dict[str, list[PolledSample]]:
         metadata = ClusterMetadata(None, -1, dict.fromkeys(inputs.broker_ids), {})
         keeper.take_round(Round(frame.at_ms, metadata, levels, inputs.groups_read, inputs.members_read, inputs.partitions_read))
         is_due = frame.at_ms - fetched_ms >= FETCH_INTERVAL_S * 1000
-        if is_due and keeper.fetch_once(_RecordedLogs(run.logs, LevelView(levels), frame.at_ms)):
+        if is_due and keeper.fetch_once(_RecordedLogs(run.logs, LevelView(levels))):
             fetched_ms = frame.at_ms
         statuses = hub.levels()
         for subject in run.subjects:

@@ -8,6 +8,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.faults import Faults
 from kafkalab.analysis.applications.pace import PATIENCE_FACTOR_MIN, Clock, Pace, Standing
+from kafkalab.analysis.applications.roles import AWAY_AFTER_MS
 from kafkalab.analysis.applications.state import WRITING_MS, Application, Consumer, Presence, Progress, Reading, TrackedClient
 from kafkalab.analysis.applications.stoppages import StoppageJudge
 from kafkalab.analysis.applications.trend import BACKLOG_MS_MIN
@@ -21,8 +22,6 @@ Members = Mapping[str, Sequence[GroupMemberLevel]]
 STREAMS_COMMIT_MS: Final = 30_000
 CONNECT_COMMIT_MS: Final = 60_000
 """The default commit intervals of Kafka Streams and of sink connectors. Their first commits can be earlier, so the rhythm is misleading."""
-STOPPED_AFTER_MS: Final = 5_000
-"""How long a consumer must be gone before it counts as stopped. A process that shuts down or restarts its consumer needs a moment."""
 REBALANCING: Final = ("PreparingRebalance", "CompletingRebalance")
 
 
@@ -77,8 +76,7 @@ class ConsumerWatch:
                     backlog = progress.lag.records if is_commit else progress.lag.unfetched or _held_records(reading, progress, now_ms)
                     clock = self._clock(consumer, reading, progress, now_ms, is_held=is_held) if backlog else Clock.RUNNING
                     standings.append(Standing(reading.topic, progress.partition, offset, backlog, is_commit, clock))
-        is_writing = any(standing.backlog for standing in standings) and consumer.is_writing(now_ms)
-        consumer.pace.observe(standings, now_ms, interval_ms_min=self._interval_ms_min(consumer), is_writing=is_writing)
+        consumer.pace.observe(standings, now_ms, interval_ms_min=self._interval_ms_min(consumer))
         for reading, progress in consumer.partitions:
             partition = consumer.pace.of(reading.topic, progress.partition)
             progress.wait = None if partition is None else partition.wait
@@ -167,12 +165,12 @@ def _check_presence(consumer: Consumer, now_ms: float, *, has_member: bool, is_e
         is_present = not sessions or sessions[-1].is_active
     # A fault can disconnect a member, but it does not make the member leave.
     if is_present or (is_excused and not presence.has_stopped and not sessions[-1].has_left):
-        if now_ms - presence.last_ms >= STOPPED_AFTER_MS:
+        if now_ms - presence.last_ms >= AWAY_AFTER_MS:
             presence.since_ms = now_ms
         presence.last_ms = now_ms
         presence.has_stopped = False
         return
-    presence.has_stopped = now_ms - presence.last_ms >= max(STOPPED_AFTER_MS, PATIENCE_FACTOR_MIN * _return_ms(consumer))
+    presence.has_stopped = now_ms - presence.last_ms >= max(AWAY_AFTER_MS, PATIENCE_FACTOR_MIN * _return_ms(consumer))
 
 
 def _return_ms(consumer: Consumer) -> float:

@@ -19,12 +19,8 @@ PATIENCE_MS_MIN: Final = 15_000
 """The shortest wait that counts as stalled. It is three times the usual auto-commit interval."""
 FIRST_PATIENCE_MS: Final = 30_000
 """The shortest wait that counts as stalled until the second commit."""
-WRITING_PATIENCE_MS: Final = 60_000
-"""The same while the process keeps writing. The writes may be the output of a long batch, but they may also come from another thread."""
 LATE_MS_MIN: Final = 7_500
 """The shortest wait that counts as late. It is the usual auto-commit interval, plus a margin."""
-BUSY_MS_MIN: Final = 5_000
-"""A consumer is busy if the records that it is committing have waited for longer than this, and longer than usual."""
 PATIENCE_FACTOR_MIN: Final = 2.5
 PATIENCE_FACTOR_MAX: Final = 12.0
 RHYTHM_MEMORY_MS: Final = 300_000
@@ -218,11 +214,10 @@ class Pace:
         partitions = (partition for topic in self.topics.values() for partition in topic.partitions.values())
         return [partition.wait for partition in partitions if partition.wait is not None]
 
-    def observe(self, standings: Sequence[Standing], now_ms: float, *, interval_ms_min: float = 0.0, is_writing: bool = False) -> None:
+    def observe(self, standings: Sequence[Standing], now_ms: float, *, interval_ms_min: float = 0.0) -> None:
         """Compare all of the consumer's partitions with the last observation.
 
         :param interval_ms_min: the time between commits, if it is known from other evidence.
-        :param is_writing: whether the consumer's process is producing output.
         """
         step_ms = min(max(0.0, now_ms - self._observed_ms), self._step_ms_max)
         self._observed_ms = now_ms
@@ -247,7 +242,7 @@ class Pace:
                         partition.wait.forgive()
                     elif all_advances:
                         partition.wait.passed_ms = partition.wait.neglected_ms
-                    _grade(partition.wait, topic.rhythm, interval_ms_min, is_writing=is_writing)
+                    _grade(partition.wait, topic.rhythm, interval_ms_min)
             _learn(topic, advances[name], own, step_ms, now_ms)
 
     def _topic_pace(self, standings: list[Standing], now_ms: float) -> TopicPace:
@@ -267,7 +262,7 @@ class Pace:
     def _take_offsets(self, topic: TopicPace, standings: list[Standing], interval_ms_min: float) -> list[_Advance]:
         """Start and end the waits of a topic's partitions."""
         now_ms = self._observed_ms
-        busy_ms = max(BUSY_MS_MIN, PATIENCE_FACTOR_MIN / 2 * max(topic.rhythm.interval_ms, interval_ms_min))
+        busy_ms = max(LATE_MS_MIN, PATIENCE_FACTOR_MIN / 2 * max(topic.rhythm.interval_ms, interval_ms_min))
         before = topic.partitions
         topic.partitions = {}
         advances = []
@@ -309,15 +304,10 @@ def _extend(wait: Wait, clock: Clock, step_ms: float, *, is_full: bool) -> None:
         wait.held_ms += step_ms
 
 
-def _grade(wait: Wait, rhythm: Rhythm, interval_ms_min: float, *, is_writing: bool) -> None:
+def _grade(wait: Wait, rhythm: Rhythm, interval_ms_min: float) -> None:
     patience_ms = max(rhythm.patience_ms, PATIENCE_FACTOR_MIN * interval_ms_min)
     late_ms = rhythm.late_ms(interval_ms_min)
-    if is_writing and not wait.is_overtaken:
-        patience_ms_min = WRITING_PATIENCE_MS
-    elif rhythm.commits > 1:
-        patience_ms_min = PATIENCE_MS_MIN
-    else:
-        patience_ms_min = FIRST_PATIENCE_MS
+    patience_ms_min = PATIENCE_MS_MIN if rhythm.commits > 1 else FIRST_PATIENCE_MS
     # Between two commits, it is not known whether the consumer is busy with another partition.
     proven_ms = max(wait.passed_ms, wait.neglected_ms - wait.passed_ms)
     wait.is_stalled |= proven_ms >= max(patience_ms, patience_ms_min)

@@ -15,7 +15,7 @@ from kafkalab.engine.telemetry.levels import GroupLevel, PartitionKey
 from kafkalab.engine.telemetry.view import LevelView
 
 AWAY_AFTER_MS: Final = 5_000
-"""How long records must stay unfetched before a reader without a group counts as away."""
+"""How long a reader must be gone before it counts as away. A process that shuts down or restarts its consumer needs a moment."""
 RETURN_MS_MAX: Final = 120_000
 """A reader without a group that has been away for this long has finished, unless it is known to stay away for longer."""
 RETURNS_MIN: Final = 2

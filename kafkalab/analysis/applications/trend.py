@@ -12,14 +12,7 @@ BACKLOG_MS_MIN: Final = 3_000
 BACKLOG_RECORDS_MIN: Final = 5
 """A change in lag matters if it is at least this many records, and the consumer needs at least ``BACKLOG_MS_MIN`` to process them."""
 GROWTH_MS_MIN: Final = 10_000
-"""How long a backlog must keep growing. A shorter rise is a burst."""
-LEVEL_MS_MIN: Final = 15_000
-"""A consumer is no longer falling behind once its lag has not reached a new peak for this long."""
-INPUT_PAUSE_MS_MAX: Final = 60_000
-"""If it has not become faster, its input may only have paused, as during a failover. It then needs half as long as its lag grew, up to
-this limit.
-"""
-FASTER_FACTOR: Final = 1.25
+"""How long a backlog must keep growing to be more than a burst, and how long it must stop growing to be over."""
 
 
 class Rates(NamedTuple):
@@ -107,7 +100,7 @@ class Trend:
             self._rise.peak = commit
         elif lag > self._rise.peak.lag:
             self._add_peak(self._rise, commit, margin)
-        elif self.growth is not None and _has_leveled_off(self._rise, commit, self.growth):
+        elif self.growth is not None and _has_leveled_off(self._rise, commit):
             self.restart()
 
     def _add_peak(self, rise: _Rise, commit: _Commit, margin: float) -> None:
@@ -125,11 +118,5 @@ class Trend:
         return max(BACKLOG_RECORDS_MIN, commit.rates_since(oldest).processed * BACKLOG_MS_MIN / 1000)
 
 
-def _has_leveled_off(rise: _Rise, commit: _Commit, growth: Rates) -> bool:
-    level_ms = commit.at_ms - rise.peak.at_ms
-    if level_ms <= max(LEVEL_MS_MIN, 1.5 * rise.longest_gap_ms):
-        return False
-    if commit.rates_since(rise.peak).processed > FASTER_FACTOR * growth.processed:
-        return True
-    rise_ms = rise.peak.at_ms - rise.start.at_ms
-    return level_ms > min(rise_ms / 2, INPUT_PAUSE_MS_MAX)
+def _has_leveled_off(rise: _Rise, commit: _Commit) -> bool:
+    return commit.at_ms - rise.peak.at_ms > max(GROWTH_MS_MIN, 1.5 * rise.longest_gap_ms)

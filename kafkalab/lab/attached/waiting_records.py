@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Final
 
@@ -69,7 +68,7 @@ class RecordFinder:
                 found[position] = Lookup(position.offset, is_denied=True)
             elif not result.error_code:
                 aborted = (AbortedTransaction(each.first_offset, each.producer_id) for each in result.aborted_transactions or ())
-                lookup = find_waiting_record(bytes(result.records or b""), aborted, position.offset, time.time() * 1000)
+                lookup = find_waiting_record(bytes(result.records or b""), aborted, position.offset)
                 if is_all_empty:
                     # A broker returns its first batch whatever the limits, so compaction has left nothing here.
                     lookup = Lookup(max(position.offset, result.last_stable_offset))

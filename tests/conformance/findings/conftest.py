@@ -65,10 +65,9 @@ TIME_LIMITS = (
     (typos.TopicByTypo, "READER_JOINS_WITHIN_MS"),
     (pace, "PATIENCE_MS_MIN"),
     (pace, "FIRST_PATIENCE_MS"),
-    (pace, "WRITING_PATIENCE_MS"),
     (trend, "GROWTH_MS_MIN"),
     (roles, "AWAY_AFTER_MS"),
-    (consumers, "STOPPED_AFTER_MS"),
+    (consumers, "AWAY_AFTER_MS"),
     (unfinished.NeverFetched, "IDLE_MS"),
     (unfinished.UnreadRecords, "RUNNING_WAIT_MS_MIN"),
 )

@@ -212,7 +212,6 @@ def test_lag_at_a_normal_record_is_only_a_hint(lab, patients, monkeypatch):
     monkeypatch.setattr(pace, "LATE_MS_MIN", 1)
     monkeypatch.setattr(pace, "PATIENCE_MS_MIN", 1)
     monkeypatch.setattr(pace, "FIRST_PATIENCE_MS", 1)
-    monkeypatch.setattr(pace, "WRITING_PATIENCE_MS", 1)
     assert not patients.found("no-progress").is_warning
 
 

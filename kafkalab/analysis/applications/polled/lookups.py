@@ -17,7 +17,6 @@ from kafkalab.engine.telemetry.group_statuses import WaitingRecord
 
 RECORDS_PER_TOPIC_MAX: Final = 8
 """How many of a group's waiting records in one topic are compared. Its other partitions are not read."""
-CLOCK_SKEW_MS_MAX: Final = 300_000
 TIMESTAMP_MS_MIN: Final = 10**12
 """An earlier timestamp, from before September 2001, is a placeholder or is in seconds."""
 
@@ -49,7 +48,7 @@ def _unread_places(group: PolledGroup, topic: PolledTopic, late_ms: float) -> Se
     return [] if found else [place for place in unread if place.is_first and place.offsets > 1][:1]
 
 
-def find_waiting_record(data: bytes, aborted: Iterable[AbortedTransaction], offset: int, now_ms: float) -> Lookup:
+def find_waiting_record(data: bytes, aborted: Iterable[AbortedTransaction], offset: int) -> Lookup:
     """Return the first record at or after ``offset`` that a read_committed consumer would receive."""
     skipped_to = offset
     records: list[Record] = []
@@ -68,8 +67,7 @@ def find_waiting_record(data: bytes, aborted: Iterable[AbortedTransaction], offs
     if not records:
         return Lookup(skipped_to)
     first = records[0]
-    is_plausible = TIMESTAMP_MS_MIN <= first.timestamp <= now_ms + CLOCK_SKEW_MS_MAX
-    record = WaitingRecord(first.offset, first.timestamp if is_plausible else None)
+    record = WaitingRecord(first.offset, first.timestamp if first.timestamp >= TIMESTAMP_MS_MIN else None)
     if (odd := find_odd_record(records, first.offset)) is not None:
         record = record._replace(oddity=odd.description, odd_offset=odd.offset)
     return Lookup(first.offset, record)

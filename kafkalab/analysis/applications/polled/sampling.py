@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.consumers import REBALANCING, framework_commit_ms
+from kafkalab.analysis.applications.faults import RECOVERY_MS
 from kafkalab.analysis.applications.pace import Clock, Standing
 from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic, Position, Unrest
 from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
@@ -15,10 +16,6 @@ from kafkalab.engine.telemetry.levels import GroupLevel
 
 STEP_MS_MAX: Final = 90_000
 """The most time that one sample can add to a wait."""
-RECOVERY_MS: Final = 30_000
-"""How long clients may take to get back to work after a broker has left or joined, or their coordinator has moved."""
-SETTLED_MS: Final = 30_000
-"""A group has settled once it has kept the same members for this long."""
 _REBALANCING: Final = (*REBALANCING, "Assigning", "Reconciling")
 
 
@@ -228,7 +225,7 @@ class Sampling:
                 group.unrest = group.unrest or Unrest(group.members_ms, group.members_ms)
                 group.unrest.last_ms = group.members_ms
                 group.unrest.rebalances_seen += self._is_rebalancing and not self._is_disturbed
-        elif group.unrest is not None and group.members_ms - group.unrest.last_ms >= SETTLED_MS:
+        elif group.unrest is not None and group.members_ms - group.unrest.last_ms >= RECOVERY_MS:
             group.unrest = None
 
     def _note_replacement(self) -> None:

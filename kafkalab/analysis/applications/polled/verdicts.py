@@ -18,13 +18,9 @@ from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus
 OLD_RECORD_MS: Final = 60_000
 """A record that is this old at the first look gives a first answer."""
 ABANDONED_MS: Final = 24 * 3_600_000
-RESTART_DELAY_MS_MAX: Final = 300_000
-"""The longest delay between the restarts of a crashing consumer. It is the limit of Kubernetes' CrashLoopBackOff."""
 UNREST_MS_MIN: Final = 60_000
 """How long a group may keep rebalancing. It is longer than the default session timeout, for which a rebalance can wait."""
 REBALANCES_SEEN_MIN: Final = 3
-UNREST_READ_MS: Final = 8_000
-"""How often to ask for the members of a group that has not settled."""
 _OK: Final = GroupStatus()
 _NOT_WATCHED: Final = translatable("KafkaLab has not watched it long enough to be sure.")
 _UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these offsets may hold only transaction markers or aborted records.")
@@ -53,7 +49,7 @@ def is_abandoned(topic: PolledTopic, now_ms: float) -> bool:
 def needs_members(group: PolledGroup) -> bool:
     """Whether the verdict depends on members that may have changed since they were read."""
     if group.unrest is not None:
-        return group.read_ms - group.members_ms >= UNREST_READ_MS
+        return group.read_ms - group.members_ms >= LATE_MS_MIN
     places = (place for topic in group.topics.values() for place in topic.places.values())
     late = (place for place in places if place.wait is not None and place.wait.is_late)
     return bool(group.member_ids) and not all(_were_members_read(group, place) for place in late)
@@ -67,7 +63,9 @@ def _were_members_read(group: PolledGroup, place: Place) -> bool:
 def _age_ms(place: Place, now_ms: float) -> float:
     """Return the age of a record that waited at the first look, by its timestamp. 0 if it is unknown."""
     record = place.record
-    return now_ms - record.timestamp_ms if place.is_first and record is not None and record.timestamp_ms is not None else 0.0
+    if not place.is_first or record is None or record.timestamp_ms is None:
+        return 0.0
+    return max(0.0, now_ms - record.timestamp_ms)
 
 
 class _TopicJudge:
@@ -100,9 +98,7 @@ class _TopicJudge:
             is_suspect = attendance.was_steady or self._topic.has_leftovers
             return self._at(self._waiting, "stopped", MAY_COME_BACK) if is_suspect and not is_regular else None
         status = self._at(self._waiting, "stopped", "" if attendance.was_steady or is_regular else MAY_COME_BACK)
-        if status.is_restarting and attendance.away_ms < PATIENCE_FACTOR_MIN * RESTART_DELAY_MS_MAX:
-            return replace(status, doubt=_MAY_BE_MISSED)
-        return status
+        return replace(status, doubt=_MAY_BE_MISSED) if status.is_restarting else status
 
     def _never_active(self) -> GroupStatus:
         if self._group.member_ids:

@@ -93,9 +93,10 @@ def test_a_consumer_that_speeds_up_is_ok_before_it_has_caught_up(speed):
     assert status == "ok" and 200 <= at_s <= 225
 
 
-def test_a_pause_in_the_input_is_not_a_recovery_but_its_end_is():
-    changes = judged(lambda now_s: 2 * (min(now_s, 200) + min(max(now_s - 230, 0), 170)), lambda _: 1, timer_s=5)
-    assert statuses(changes) == ["falling-behind", "ok"] and 400 < changes[-1][0] <= 500
+def test_a_slow_consumer_is_ok_once_its_input_has_ended():
+    changes = judged(lambda now_s: 2 * min(now_s, 400), lambda _: 1, timer_s=5)
+    assert statuses(changes) == ["falling-behind", "ok"]
+    assert changes[-1][0] == 415
 
 
 def test_a_long_commit_interval_is_learned():

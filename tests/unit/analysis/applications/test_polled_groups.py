@@ -304,7 +304,6 @@ def test_a_crash_loop_whose_members_are_missed_is_not_called_stopped_for_certain
     group = Group().run(crashing, (4,), until_s=BREAKS_S + 600)
     assert verdict_of(group.last) == "stopped?"
     assert "stopped" not in group.verdicts
-    assert verdict_of(group.run(crashing, (4,), until_s=BREAKS_S + 1_000).last) == "stopped"
 
 
 @every_interval
