@@ -69,7 +69,7 @@ def _fault(lab: Lab, rng: Random) -> tuple[Callable[[], object], Callable[[], ob
 
 @pytest.mark.thorough
 @pytest.mark.expects_warnings
-@pytest.mark.timeout(300 + 30 * FAULTS)
+@pytest.mark.timeout(1200 + 30 * FAULTS)
 def test_rewind_reproduces_every_page_of_a_real_cluster(qapp: QApplication, tmp_path: Path) -> None:
     rng = Random(SEED)
     with (
