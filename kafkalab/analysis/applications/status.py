@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Mapping, Sequence
 
 from kafkalab.analysis.applications.consumers import REBALANCING, offline_reason, rebalance_reason
@@ -165,7 +166,9 @@ def _progress_reports(consumers: Sequence[Consumer], lag: int) -> Iterator[str]:
     backlogs = [topic.trend for topic in topics if lag and topic.trend.has_backlog]
     if any(trend.is_shrinking for trend in backlogs):
         yield translatable("It is working through a lag of {lag:,}.").format(lag=lag)
-    if backlogs:
+    # A partition that has just moved to a consumer may bring a backlog that no commit has shown yet.
+    partitions = (partition for topic in topics if topic.is_commit for partition in topic.partitions.values())
+    if backlogs or any(partition.wait is not None and partition.advanced_ms == -math.inf for partition in partitions):
         yield translatable("It has a lag of {lag:,}.").format(lag=lag)
     if any(consumer.committed_topics for consumer in consumers) or any(topic.is_commit and topic.rhythm.commits for topic in topics):
         yield translatable("Its commits keep up with the records that arrive.")
