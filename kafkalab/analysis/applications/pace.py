@@ -18,7 +18,7 @@ from kafkalab.analysis.applications.trend import LagBounds, Trend
 PATIENCE_MS_MIN: Final = 15_000
 """The shortest wait that counts as stalled. It is three times the usual auto-commit interval."""
 FIRST_PATIENCE_MS: Final = 30_000
-"""The shortest wait that counts as stalled until the second commit."""
+"""The shortest wait that counts as stalled while the rhythm is unknown."""
 LATE_MS_MIN: Final = 7_500
 """The shortest wait that counts as late. It is the usual auto-commit interval, plus a margin."""
 PATIENCE_FACTOR_MIN: Final = 2.5
@@ -307,7 +307,7 @@ def _extend(wait: Wait, clock: Clock, step_ms: float, *, is_full: bool) -> None:
 def _grade(wait: Wait, rhythm: Rhythm, interval_ms_min: float) -> None:
     patience_ms = max(rhythm.patience_ms, PATIENCE_FACTOR_MIN * interval_ms_min)
     late_ms = rhythm.late_ms(interval_ms_min)
-    patience_ms_min = PATIENCE_MS_MIN if rhythm.commits > 1 else FIRST_PATIENCE_MS
+    patience_ms_min = PATIENCE_MS_MIN if rhythm.is_known else FIRST_PATIENCE_MS
     # Between two commits, it is not known whether the consumer is busy with another partition.
     proven_ms = max(wait.passed_ms, wait.neglected_ms - wait.passed_ms)
     wait.is_stalled |= proven_ms >= max(patience_ms, patience_ms_min)
