@@ -23,6 +23,7 @@ from kafkalab.engine.telemetry.identity import summary_name
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.lab.attached.rounds import Round
 from kafkalab.lab.attached.statuses import FETCH_INTERVAL_S, StatusKeeper
+from kafkalab.lab.watchers.findings import ROUND_S
 from tests.conformance.status.run import Sample, sample_of
 from tests.replays.run_file import RecordedRun, Subject
 
@@ -76,8 +77,8 @@ def _local_samples(examiner: Examiner, subjects: Sequence[Subject], now_ms: floa
         if summary is None:
             continue
         own = tuple(each for each in findings if summary_name(each.application, each.group, summaries) == summary.name)
-        # The next truth is used, because a service's report can be seen only after the event.
-        index = min(bisect_left(subject.truths, now_ms, key=itemgetter(0)), len(subject.truths) - 1)
+        # A round looks up processes, and publishes its result, some time after it began.
+        index = min(bisect_left(subject.truths, now_ms + ROUND_S * 1000, key=itemgetter(0)), len(subject.truths) - 1)
         _, truth = subject.truths[index]
         yield subject, sample_of(summary, now_ms / 1000, truth)._replace(findings=own)
 

@@ -67,13 +67,19 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
     general: dict[float, list[str]] = {}
     for falsehood in statements.falsehoods(samples, habits_of(subject.library)):
         general.setdefault(falsehood.sample.at_s, []).append(falsehood.code)
+    all_committed_s = 0.0
     for sample in samples:
+        if not sample.truth.uncommitted:
+            all_committed_s = sample.at_s
         codes = general.get(sample.at_s, [])
         if subject.mode == "never-commits":
             codes = [code for code in codes if code != "hint never-commits"]
         if subject.mode == "blocked":
             # Records behind an open transaction cannot be read, so they are not lag.
             codes = [code for code in codes if code != "no lag"]
+        if subject.library == "kafka-streams":
+            # The truth does not include the committed offsets of its repartition topic.
+            codes = [code for code in codes if code != "too much lag"]
         fault = _active(subject.fault, sample.at_s)
         is_doubted_problem = not sample.is_certain and sample.status not in ("ok", "waiting", "exited")
         if fault is None:
@@ -81,15 +87,19 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
             false = [code for code in codes if not code.startswith("hint")]
         else:
             is_alarm = is_doubted_problem and sample.status != fault.status
-            false = [*_about_fault(subject, fault, sample), *(code for code in codes if not code.startswith(("hint", "warning", "status")))]
+            false = [
+                *_about_fault(subject, fault, sample, all_committed_s),
+                *(code for code in codes if not code.startswith(("hint", "warning", "status"))),
+            ]
         records = {(finding.partition, finding.offset) for finding in sample.findings if not finding.is_over}
         is_guessed = fault is not None and sample.status == "ok" and not sample.is_certain and (fault.partition, fault.offset) in records
         is_found = is_guessed or (fault is not None and sample.status == fault.status)
         yield Statement(sample.at_s, sample.is_certain, is_found, is_alarm, next(iter(false), ""))
 
 
-def _about_fault(subject: Subject, fault: Fault, sample: Sample) -> Iterator[str]:
-    is_unnoticed = fault.status not in HALTS or sample.at_s - fault.since_ms / 1000 <= UNNOTICED_S
+def _about_fault(subject: Subject, fault: Fault, sample: Sample, all_committed_s: float) -> Iterator[str]:
+    # A hang leaves no trace while every record is committed, as it is if auto-commit has passed the last one.
+    is_unnoticed = fault.status not in HALTS or sample.at_s - max(fault.since_ms / 1000, all_committed_s) <= UNNOTICED_S
     allowed = (fault.status, "ok", "waiting") if is_unnoticed else (fault.status,)
     if sample.is_certain and sample.status not in allowed:
         yield f"status {sample.status}"

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
-from tests.conformance.status.run import Sample
+from tests.conformance.status.run import Sample, Truth
 from tests.replays.replay import PolledSample
 from tests.replays.run_file import Fault, Subject
 from tests.replays.scoring import local_statements, polled_statement
@@ -36,6 +36,7 @@ def blaming(partition, offset):
     ],
 )
 def test_a_local_statement(fault, sample, falsehood):
+    sample = sample._replace(truth=Truth(uncommitted=1))
     (statement,) = local_statements(Subject("billing", "kafka-go", "hang", "billing", [], [], fault), [sample])
     assert statement.falsehood == falsehood
 

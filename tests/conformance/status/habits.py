@@ -37,6 +37,7 @@ HABITS: Final[Mapping[str, Habits]] = {
     "quix-streams": Habits(),
     "like-quix": Habits(),
     "manual-commits": Habits(true_hints=frozenset({"commits-each-record"})),
+    "kafka-streams": Habits(commit_s=30.0, stages=2),
     "spark": _SPARK,
     "like-spark": _SPARK,
     "test-suite": _TOOL._replace(rereads_invoices=True, true_hints=_NEW_CLIENTS),

@@ -1,0 +1,38 @@
+"""Replays each recorded run, and compares what the judges say with what its programs reported."""
+
+import pytest
+
+from tests.replays.replay import INPUTS
+from tests.replays.run_file import DIRECTORY, load_run, run_names
+from tests.replays.scenarios import SCENARIOS
+from tests.replays.scoring import HEADING, format_score, local_scores, polled_scores
+
+RUNS = run_names()
+
+
+def falsehoods(scores):
+    return {(score.service, score.judge): score.falsehoods for score in scores if score.falsehoods}
+
+
+def test_each_scenario_is_recorded():
+    assert sorted(SCENARIOS) == RUNS
+
+
+def test_the_runs_take_less_than_ten_megabytes():
+    assert sum(path.stat().st_size for path in DIRECTORY.iterdir()) < 10_000_000
+
+
+@pytest.mark.parametrize("name", RUNS)
+def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
+    run = load_run(name)
+    scores = [*local_scores(run), *polled_scores(run)]
+    assert falsehoods(scores) == {}
+    assert [score.service for score in scores if score.judge == "local" and score.truth != "healthy" and score.found_s is None] == []
+    assert "\n".join([HEADING, *map(format_score, scores)]) == snapshot
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("delayed", INPUTS)
+@pytest.mark.parametrize("name", RUNS)
+def test_an_input_that_is_a_round_late_makes_no_certain_statement_false(name, delayed):
+    assert falsehoods(local_scores(load_run(name), delayed)) == {}
