@@ -256,6 +256,11 @@ class SimNode:
         if self.loop is not None and (node := self.node) is not None:
             self.loop.call_soon(lambda: node.rules.set(self._rules.states))
 
+    def close_silenced(self, rule_id: int) -> None:
+        """Close the connections that a rule has silenced, in a separate simulation step."""
+        if self.loop is not None and (node := self.node) is not None:
+            self.loop.call_soon(lambda: node.rules.close_silenced(rule_id))
+
     # --- failures --------------------------------------------------------------------------------------
 
     def _give_up(self, why: str) -> None:

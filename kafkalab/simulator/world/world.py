@@ -177,9 +177,16 @@ class SimWorld(SimCluster):
             self.remove_rule(replaces)
         return self._rule_changed(added, "added")
 
-    def remove_rule(self, rule_id: int) -> None:
-        """Remove a fault injection rule, and release any requests that it is holding or delaying."""
-        self._rule_changed(self._rules.remove(rule_id), "removed")
+    def remove_rule(self, rule_id: int, *, disconnect: bool = False) -> None:
+        """Remove a fault injection rule, and release any requests that it is holding or delaying.
+
+        :param disconnect: also close the connections that the rule has silenced, even if it was already removed.
+        """
+        if not disconnect or any(state.id == rule_id for state in self.rules()):
+            self._rule_changed(self._rules.remove(rule_id), "removed")
+        if disconnect:
+            for node in self.nodes.values():
+                node.close_silenced(rule_id)
 
     def clear_rules(self) -> None:
         """Remove all fault injection rules."""

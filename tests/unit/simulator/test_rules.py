@@ -35,3 +35,16 @@ def test_a_rule_outlives_a_restart() -> None:
     last = world.add_rule("Fetch", close=True)
     changed = world.add_rule("Produce", close=True, replaces=world.rules()[0].id)
     assert world.rules() == [changed, last]
+
+
+@pytest.mark.parametrize("disconnect", [False, True])
+def test_removing_a_rule_closes_the_connection_that_it_silenced_only_on_request(disconnect: bool) -> None:
+    world = SimWorld(1, brokers=1, controllers=1)
+    world.start()
+    rule = world.add_rule("BrokerHeartbeat", from_nodes=True, drop="response", times=1)
+    world.run_until(lambda: world.rules()[0].is_spent, 60_000.0, "a hit")
+    world.run(100.0)
+    world.remove_rule(rule.id, disconnect=disconnect)
+    world.run(100.0)
+    silenced = [each for each in world.nodes[101].node.rules._connections() if each.silenced_by_rule == rule.id]
+    assert len(silenced) == int(not disconnect)

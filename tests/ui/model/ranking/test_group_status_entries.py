@@ -160,7 +160,7 @@ def test_a_group_that_recovers_is_listed_as_resolved() -> None:
 
 
 def test_a_resolved_group_keeps_the_record_at_which_it_was_stuck() -> None:
-    attached = Attached(batch(range(10))).poll(20)
+    attached = Attached(batch(range(10), LONG_AGO_MS)).poll(20)
     stuck = attached.model.groups["billing"].status
     for status in (replace(stuck, status="falling-behind", record=None), None):
         attached.model.apply([], {GroupStatusKey("billing"): status}, 0, attached.model.now_ms + 1)
