@@ -32,6 +32,7 @@ from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
 from kafkalab.ui.features.flow.tab import FlowTab
 from kafkalab.ui.itemmodels.roles import LinkRole, RemarkRole
 from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.core.applications import UNPROVEN
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import STATUS_SIGNS, UNCERTAIN_SIGNS, Sign, Tone
 from kafkalab.ui.model.listings.findings import labeled_text, of_application
@@ -244,7 +245,7 @@ def test_an_uncertain_status_is_gray_and_gives_its_reason(window: MainWindow, cl
     publish(window, cluster, billing(window, status, 7))
     summary = replace(billing(window, status, 7), is_certain=False)
     publish(window, cluster, summary, after_ms=10)
-    sign = UNCERTAIN_SIGNS[status]
+    sign = UNPROVEN if status == "ok" else UNCERTAIN_SIGNS[status]
     assert [place for place, text in texts_about(window, summary).items() if sign.text not in text] == []
     assert window.inspector.shown.badge_tone is Tone.MUTED
     banner = window.stage.diagnosis.shown

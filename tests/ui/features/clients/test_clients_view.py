@@ -102,7 +102,7 @@ def test_errors_of_a_disconnected_client_are_explained_in_two_clicks(live: LiveW
     with connect(live.lab, "checkout", retries=0) as producer:
         wait_for(lambda: send(producer, "strict") == "NOT_ENOUGH_REPLICAS", "the refusal")
     table, stage = click_program(live, "checkout"), live.context.stage
-    live.wait(lambda: stage.head.facts.whole_text().startswith("○ exited") and stage.diagnosis.shown)
+    live.wait(lambda: stage.head.facts.whole_text().startswith("▲ failed to start") and stage.diagnosis.shown)
     # The page first shows the error itself, and later replaces it with the corresponding finding.
     assert all(part in stage.diagnosis.shown.headline for part in ("NOT_ENOUGH_REPLICAS", "1 in sync, min.insync.replicas is 2"))
     tab(live, "all", CLIENTS)
