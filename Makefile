@@ -87,7 +87,7 @@ constraints: $(STAMPS)/venv
 snapshots: $(STAMPS)/dev
 	$(PYTEST) -n $(WORKERS) -m snapshots --snapshot-update $(SKIP_ORACLE) $(ARGS)
 
-# The timeout only ends a test that hangs. Some of these need two minutes of CPU time, and six workers may share two cores.
+# The timeout only ends a test that hangs. Some of these compute for minutes, and six workers may share two cores.
 thorough: $(STAMPS)/compiled
 	$(PYTEST) -n $(WORKERS) -m thorough --timeout 1200 $(ARGS)
 

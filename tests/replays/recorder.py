@@ -32,7 +32,7 @@ KEPT_GAUGES: Final = frozenset(
         *("LedgerKey", "LinksKey", "OutlineKey", "PartitionKey", "ReplicaKey", "RulesKey", "TopicKey", "TransactionKey"),
     }
 )
-"""The gauges that the judges read. The others would double the time of a replay."""
+"""The gauges that the judges read. The others are left out to keep the runs small."""
 ROUND_MS_MIN: Final = 0.8 * ROUND_S * 1000
 """The run's own queries cause extra rounds, which are merged into the next."""
 LOG_BYTES_MAX: Final = 10_000_000

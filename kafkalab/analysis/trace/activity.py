@@ -49,9 +49,10 @@ class _Groups:
         """The applications of the members, keyed by topic and group."""
         self._in_flight: dict[tuple[str, str, int], InFlightLevel] = {}
         found = view.get(FindingsKey())
-        active = [finding for finding in (found.findings if found else ()) if finding.is_warning and not finding.is_resolved]
+        findings = () if found is None else found.findings
+        active = [finding for finding in findings if finding.is_warning and not finding.is_resolved]
         self._warnings = [finding for finding in active if finding.kind not in _FORWARDING_KINDS]
-        self._skips = [finding for finding in (found.findings if found else ()) if finding.skipped is not None]
+        self._skips = [finding for finding in findings if finding.skipped is not None]
         for offset_key in view.of(GroupOffsetKey):
             self._applications[offset_key.topic].setdefault(offset_key.group_id, set())
         for key, group in view.of(GroupKey).items():

@@ -64,7 +64,7 @@ class StateEpisode:
     explanations: dict[tuple[str, ...], Finding] = field(default_factory=dict)
     """The warnings, and the hints that name a record, keyed by finding. They stay when the problem takes another form."""
     earlier_records: list[Origin] = field(default_factory=list)
-    """The records that the explanations named before they ended and were reported anew."""
+    """The records that the explanations named before they ended and were reported again."""
     omitted_records: int = 0
 
     @property

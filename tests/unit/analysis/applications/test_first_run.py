@@ -35,8 +35,8 @@ def ranks(world):
     return [problem.rank for problem in ranked_problems([world.summary], world.findings.values())]
 
 
-@pytest.mark.parametrize(("has_records", "statuses"), [(True, ["ok", "stuck"]), (False, ["ok"])])
-def test_a_member_that_never_fetches_is_possibly_stuck_if_records_wait(new, has_records, statuses):
+@pytest.mark.parametrize(("has_records", "statuses", "rank"), [(True, ["ok", "stuck"], Rank.UNCERTAIN), (False, ["ok"], Rank.ADVICE)])
+def test_a_member_that_never_fetches_is_possibly_stuck_if_records_wait(new, has_records, statuses, rank):
     new.send(row_of((ApiKey.FIND_COORDINATOR, 2, {"key": "billing"}), {}))
     new.join()
     new.cluster.applications.by_name["billing.py"].latest.is_seen_from_start = True
@@ -44,7 +44,7 @@ def test_a_member_that_never_fetches_is_possibly_stuck_if_records_wait(new, has_
         new.arrive()
     assert new.run(20) == statuses
     assert new.summary.is_certain is not has_records
-    assert ranks(new) == [Rank.UNCERTAIN if has_records else Rank.ADVICE]
+    assert ranks(new) == [rank]
 
 
 def test_a_member_that_stops_fetching_at_its_first_records_is_possibly_stuck_there(new, snapshot):
