@@ -13,6 +13,7 @@ INSTALL := sh packaging/linux/install-packages.sh $(BIN)/python $(CONSTRAINTS)
 PYTEST := QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q --dist worksteal
 # tests/support/suites.py defines the markers. The ignored directories have no selected tests, and each worker would import them.
 USUAL  := not oracle and not thorough
+WITH_REAL_TIMEOUTS = $$(grep -rl --include='test_*.py' mark.real_timeouts tests)
 SKIP_ORACLE := --ignore=tests/conformance/oracle --ignore=tests/conformance/interop
 SELECT_TEST := -m "$(USUAL) and not integration" --ignore=tests/conformance --ignore=tests/property
 
@@ -67,7 +68,7 @@ test: $(STAMPS)/dev
 integration: $(STAMPS)/compiled
 ifeq ($(ARGS),)
 	$(PYTEST) -n $(WORKERS) -m "$(USUAL) and integration and not real_timeouts" $(SKIP_ORACLE); first=$$?; \
-	$(PYTEST) -n $(WORKERS) -m "$(USUAL) and real_timeouts" $$(grep -rl --include='test_*.py' mark.real_timeouts tests) && exit $$first
+	$(PYTEST) -n $(WORKERS) -m "$(USUAL) and real_timeouts" $(WITH_REAL_TIMEOUTS) && exit $$first
 else
 	$(PYTEST) -n $(WORKERS) -m "$(USUAL) and integration" $(SKIP_ORACLE) $(ARGS)
 endif
@@ -88,8 +89,14 @@ snapshots: $(STAMPS)/dev
 	$(PYTEST) -n $(WORKERS) -m snapshots --snapshot-update $(SKIP_ORACLE) $(ARGS)
 
 # The timeout only ends a test that hangs. Some of these compute for minutes, and six workers may share two cores.
+# The tests in which a timeout expires in real time must not compete with them.
 thorough: $(STAMPS)/compiled
+ifeq ($(ARGS),)
+	$(PYTEST) -n 2 -m "thorough and real_timeouts" --timeout 1200 $(WITH_REAL_TIMEOUTS); first=$$?; \
+	$(PYTEST) -n $(WORKERS) -m "thorough and not real_timeouts" --timeout 1200 && exit $$first
+else
 	$(PYTEST) -n $(WORKERS) -m thorough --timeout 1200 $(ARGS)
+endif
 
 oracle: $(STAMPS)/dev
 	$(BIN)/python -m pytest -q -m oracle -n 2 --dist worksteal $(ARGS)

@@ -109,6 +109,7 @@ def _has_compared_all(judge: Judge) -> bool:
 
 @pytest.mark.timeout(SECONDS + 180)
 @pytest.mark.expects_warnings
+@pytest.mark.real_timeouts
 @pytest.mark.thorough
 def test_the_ui_model_matches_the_real_cluster_under_random_faults() -> None:
     rng = Random(SEED)
