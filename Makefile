@@ -88,14 +88,13 @@ constraints: $(STAMPS)/venv
 snapshots: $(STAMPS)/dev
 	$(PYTEST) -n $(WORKERS) -m snapshots --snapshot-update $(SKIP_ORACLE) $(ARGS)
 
-# The timeout only ends a test that hangs. Some of these compute for minutes, and six workers may share two cores.
-# The tests in which a timeout expires in real time must not compete with them.
+# Tests in which a timeout expires in real time must not compete with those that compute for minutes.
 thorough: $(STAMPS)/compiled
 ifeq ($(ARGS),)
-	$(PYTEST) -n 2 -m "thorough and real_timeouts" --timeout 1200 $(WITH_REAL_TIMEOUTS); first=$$?; \
-	$(PYTEST) -n $(WORKERS) -m "thorough and not real_timeouts" --timeout 1200 && exit $$first
+	$(PYTEST) -n 2 -m "thorough and real_timeouts" $(WITH_REAL_TIMEOUTS); first=$$?; \
+	$(PYTEST) -n $(WORKERS) -m "thorough and not real_timeouts" && exit $$first
 else
-	$(PYTEST) -n $(WORKERS) -m thorough --timeout 1200 $(ARGS)
+	$(PYTEST) -n $(WORKERS) -m thorough $(ARGS)
 endif
 
 oracle: $(STAMPS)/dev

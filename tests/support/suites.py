@@ -33,6 +33,8 @@ SUITE_OF_DIRECTORY: Final = {
     "end_to_end/": "end_to_end",
     "property/": "integration",
 }
+THOROUGH_TIMEOUT_S_MIN: Final = 1_200
+"""A timeout only ends a test that hangs. Some thorough tests compute for minutes, and six workers may share two cores."""
 _TESTS: Final = Path(__file__).parents[1]
 _ATTEMPTS: Final = pytest.StashKey[list[str]]()
 """The descriptions of the running test's operations. Present only during the setup and call of a test without a suite marker."""
@@ -107,6 +109,15 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
         # Even with a fixed seed, Hypothesis draws examples from the modules that earlier tests have imported.
         if item.get_closest_marker("real_timeouts") or is_hypothesis_test(item.obj):
             item.add_marker("integration")
+        if item.get_closest_marker("thorough"):
+            _extend_timeout(item)
+
+
+def _extend_timeout(item: pytest.Function) -> None:
+    """A case with more seeds inherits the timeout of its usual variant, which is too short for it."""
+    own = item.get_closest_marker("timeout")
+    if own is None or 0 < own.args[0] < THOROUGH_TIMEOUT_S_MIN:
+        item.add_marker(pytest.mark.timeout(THOROUGH_TIMEOUT_S_MIN), append=False)
 
 
 def may_use_clusters(item: pytest.Item) -> bool:
