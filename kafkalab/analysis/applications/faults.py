@@ -190,7 +190,9 @@ class Faults:
                 silence.is_replaced |= _replaces(row, key.node_id, silence.connection)
             return
         self._add_rule_fault(row.application, row.groups, now_ms)
-        if row.rule.effect not in _SLOWING or (row.rule.effect == Effect.DELAY and row.rule.waited_ms >= NOTICEABLE_MS):
+        is_noticeable = row.rule.effect not in _SLOWING or (row.rule.effect == Effect.DELAY and row.rule.waited_ms >= NOTICEABLE_MS)
+        # The closing of a silenced connection names the rule too, but no later request could end a streak without an API.
+        if is_noticeable and row.api:
             self._add_hit(row.application, row.client_id, row.rule.rule_id, row.api, now_ms)
 
     def clear(self) -> None:

@@ -4,6 +4,7 @@ import pytest
 
 from kafkalab.analysis.findings.diagnoses.injected import InjectedFault
 from kafkalab.analysis.ranking import Rank, ranked_problems
+from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.ring import Delivery
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldRequest, Rule, RuleHit, RulesLevel, RuleState
@@ -131,6 +132,17 @@ def test_injected_errors_are_the_problem_until_their_rule_is_removed(ruled):
     remove_rule(ruled)
     ruled.run(1)
     assert outline(ruled) == []
+
+
+def test_closing_the_silenced_connection_ends_the_wait(ruled):
+    silence(ruled)
+    ruled.run(2)
+    closed = write()
+    closed.api_key = CLOSED
+    closed._rare = closed._rare._replace(rule=AppliedRule(RULE_ID, Effect.DROP_RESPONSE))
+    ruled.send(closed)
+    ruled.cluster.take_levels({SILENT: None})
+    assert ruled.work(5) == ["ok"]
 
 
 def test_an_old_rule_does_not_excuse_a_hang_forever(ruled):
