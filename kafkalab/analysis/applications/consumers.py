@@ -170,6 +170,11 @@ def _check_presence(consumer: Consumer, now_ms: float, *, has_member: bool, is_e
         presence.last_ms = now_ms
         presence.has_stopped = False
         return
+    latest = sessions[-1]
+    if presence.last_ms < latest.started_ms and not latest.is_active:
+        # The session began and ended between two rounds.
+        presence.since_ms = latest.started_ms
+        presence.last_ms = latest.ended_ms
     presence.has_stopped = now_ms - presence.last_ms >= max(AWAY_AFTER_MS, PATIENCE_FACTOR_MIN * _return_ms(consumer))
 
 

@@ -114,6 +114,15 @@ def batch_in_a_group(world):
     return statuses + world.run(40, world.arrive)
 
 
+def batch_between_two_rounds(world):
+    world.cluster.now_ms += 100
+    world.join()
+    world.process()
+    world.cluster.now_ms += 100
+    world.leave()
+    return world.run(41, world.arrive)
+
+
 def batch_without_a_group(world):
     return world.run(1, world.receive) + world.run(40, world.arrive)
 
@@ -129,6 +138,14 @@ def test_a_reader_that_comes_back_has_lag_and_is_judged_by_its_returns(world, ba
     assert not world.findings
     assert world.run(90, world.arrive) == ["ok", overdue]
     assert not world.summary.is_certain
+
+
+def test_a_job_that_comes_and_goes_within_a_round_has_not_stopped(world):
+    batch_in_a_group(world)
+    batch_in_a_group(world)
+    for _ in range(5):
+        assert batch_between_two_rounds(world) == ["ok"]
+    assert world.run(90, world.arrive) == ["ok", "stopped"]
 
 
 def test_records_wait_for_a_batch_reader_that_has_exited(world):
