@@ -154,7 +154,7 @@ def _reassurances(application: Application, consumers: Sequence[Consumer]) -> It
         yield translatable("It has written records.")
     if lag:
         yield translatable("It has a lag of {lag:,}.").format(lag=lag)
-    if "fetched" in application.milestones:
+    if any("fetched" in instance.milestones for instance in application.instances if instance.is_alive):
         yield translatable("No records are waiting for it.") if application.is_lag_known else translatable("It has received records.")
 
 

@@ -12,7 +12,7 @@ from kafkalab.analysis.applications.state import Application, Progress, Reading,
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.findings.diagnosis import listed
 from kafkalab.analysis.findings.outcome import client_key
-from kafkalab.analysis.findings.suspects import COMMIT_NEXT_OFFSET, HANDLE_BAD_RECORDS, RecordDiagnosis, partition_name
+from kafkalab.analysis.findings.suspects import CHECK_CODEC, COMMIT_NEXT_OFFSET, HANDLE_BAD_RECORDS, RecordDiagnosis, partition_name
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.findings import Finding
 
@@ -108,12 +108,15 @@ class SameRecordsEachStart(RecordDiagnosis):
         elif odd is not None:
             text = joined((text, odd.description), " ")
             advice = HANDLE_BAD_RECORDS
+        elif suspect.compression:
+            text = joined((text, suspect.compression), " ")
+            advice = CHECK_CODEC
         elif progress.is_off_by_one:
             advice = COMMIT_NEXT_OFFSET
         elif is_crashing:
             advice = translatable("Its process ends right after it receives them. Check its log for an error with one of these records.")
         verdict = None
-        if is_crashing or (is_frequent and odd is not None):
+        if is_crashing or (is_frequent and (odd is not None or suspect.compression)):
             reason = translatable("It keeps restarting, and does not get past offset {offset} of {partition}.")
             verdict = Verdict("stuck", reason.format(offset=start.offset, partition=partition))
         is_certain = is_frequent or odd is not None or is_crashing

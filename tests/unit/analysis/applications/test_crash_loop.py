@@ -3,7 +3,10 @@
 import pytest
 
 from kafkalab.analysis.findings.diagnoses.restarts import SameRecordsEachStart
+from kafkalab.engine.record.compression import Codec
+from kafkalab.engine.telemetry.levels import GroupKey
 from tests.unit.analysis.applications.world import GOOD, WHO, World
+from tests.unit.analysis.findings.test_rejections import look_up
 
 
 def restart(world: World, monkeypatch, pid):
@@ -54,3 +57,31 @@ def test_a_consumer_that_is_killed_between_commits_is_not_in_a_crash_loop(crashe
         fetch_and_exit(crashed, 4)
     restart(crashed, monkeypatch, 5003)
     assert statuses == crashed.run(10, crashed.arrive) == ["waiting"]
+
+
+@pytest.mark.parametrize(("codec", "setting", "status"), [(Codec.SNAPPY, "", "stuck"), (Codec.GZIP, "enable.auto.commit", "waiting")])
+def test_a_consumer_that_never_gets_into_a_compressed_batch_is_not_told_to_commit(world, monkeypatch, codec, setting, status):
+    world.diagnoses.append(SameRecordsEachStart(world.cluster))
+    world.arrive()
+    for pid in range(4900, 4903):
+        restart(world, monkeypatch, pid)
+        world.group("Stable")
+        world.run(1, lambda: world.fetch(codec=codec))
+        world.exit()
+        world.run(1)
+    restart(world, monkeypatch, 4903)
+    assert world.run(1) == [status]
+    assert world.findings["same-records-each-start"].setting == setting
+
+
+def test_a_new_process_is_not_said_to_have_nothing_to_do(world, monkeypatch, snapshot):
+    world.join()
+    world.run(1, world.receive)
+    world.leave()
+    world.exit()
+    world.cluster.take_levels({GroupKey("billing"): None})
+    world.run(1)
+    monkeypatch.setitem(WHO, "instance", "4900")
+    world.is_alive = True
+    world.run(1, lambda: world.send(look_up()))
+    assert world.summary.status_reason == snapshot
