@@ -33,6 +33,7 @@ def test_the_finding_action_unblocks_a_consumer_behind_an_open_transaction(
     assert f"offset 0 of {topic}-0 (end offset 4)" in finding.text and "invoice-tx" in finding.text
     assert {row.api for row in lab.requests_of(finding)} == {"Fetch"}
     assert not lab.findings(client="hasty")
+    patients.found("open-transaction", lambda candidate: "writer" in candidate.text)
 
     assert finding.deed is not None
     getattr(lab, finding.deed.command)(**dict(finding.deed.arguments))

@@ -103,7 +103,7 @@ class OpenTransaction(ClientDiagnosis):
         )
         self.report(
             client,
-            text,
+            joined((text, self._owner_of(name)), " "),
             subject=place,
             group=self.cluster.group_of(client, topic, position.request),
             topic=topic,
@@ -113,6 +113,15 @@ class OpenTransaction(ClientDiagnosis):
             severity=self.graded(client, place, is_warning=False) if self._is_being_filled(name) else None,
             verdict=Verdict("waiting", translatable("An open transaction keeps it from reading {partition}.").format(partition=place)),
         )
+
+    def _owner_of(self, transactional_id: str) -> str:
+        """Say which application has opened a transaction, if that is known."""
+        for application in self.cluster.applications.by_name.values():
+            if transactional_id in application.open_transactions:
+                if application.is_alive:
+                    return translatable("It belongs to {application}.").format(application=application.name)
+                return translatable("It belongs to {application}, which has exited.").format(application=application.name)
+        return ""
 
     def _is_being_filled(self, transactional_id: str) -> bool:
         """Whether a transaction's producer is still writing. A sink that commits with each checkpoint keeps one open for that long."""
@@ -195,7 +204,8 @@ class _Rewinds:
     offset: int  # the offset that the consumer rewinds to
     first_ms: float
     times: int
-    difference: str = ""  # how the record differs from its neighbors
+    difference: str = ""  # how one of the records differs from its neighbors
+    odd_offset: int | None = None  # the offset of that record
 
 
 class SameOffset(ClientDiagnosis):
@@ -269,7 +279,9 @@ class SameOffset(ClientDiagnosis):
         known.times += 1
         if known.times == self.TIMES_MIN:
             odd = self.cluster.applications.deliveries.inspect(seen.client.application, part.topic, part.partition, offset).odd
-            known.difference = "" if odd is None else odd.description
+            if odd is not None:
+                known.difference = odd.description
+                known.odd_offset = odd.offset
         if known.times >= self.TIMES_MIN:
             self._report(seen, part, known)
 
@@ -286,7 +298,13 @@ class SameOffset(ClientDiagnosis):
         is_first_record = replica is not None and rewinds.offset <= replica.log_start_offset
         may_be_replay = is_first_record and committed is None and not rewinds.difference
         severity = self.graded(client, str(part), is_warning=is_held_back and not may_be_replay)
-        if severity == "warning":
+        suspect_offset = rewinds.offset if rewinds.odd_offset is None else rewinds.odd_offset
+        if severity == "warning" and suspect_offset != rewinds.offset:
+            text = translatable(
+                "{client} fetched offset {offset} of {partition} at least {times} times in {span}. It is probably failing to "
+                "process a later record and seeking back to retry the batch."
+            )
+        elif severity == "warning":
             text = translatable(
                 "{client} fetched offset {offset} of {partition} at least {times} times in {span}. It is probably failing to "
                 "process that record and seeking back to retry it."
@@ -298,7 +316,7 @@ class SameOffset(ClientDiagnosis):
             )
         span = seconds(seen.at_ms - rewinds.first_ms)
         text = text.format(client=client, offset=rewinds.offset, partition=part, times=rewinds.times, span=span)
-        record = (part.partition, rewinds.offset)
+        record = (part.partition, suspect_offset)
         self.report(
             client,
             joined((text, rewinds.difference), " "),

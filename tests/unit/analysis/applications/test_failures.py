@@ -21,3 +21,15 @@ def test_a_commit_in_the_millisecond_of_the_last_attempt_counts_as_later(world, 
     world.run(3)
     (retry,) = world.cluster.applications.by_name["billing.py"].retries.values()
     assert retry.fate == fate
+
+
+@pytest.mark.parametrize(("values", "offset"), [((BAD, GOOD, GOOD, GOOD), 6), ((GOOD, GOOD, BAD, GOOD), 8), ((GOOD,) * 4, 6)])
+def test_the_finding_points_to_the_unusual_record_of_a_batch_that_is_retried(world, values, offset):
+    world.diagnoses.append(SameOffset(world.cluster))
+    world.join()
+    world.work(3)
+    world.write(*values)
+    for _ in range(7):
+        world.position = world.committed
+        world.run(1, world.fetch)
+    assert world.findings["same-offset"].offset == offset
