@@ -17,6 +17,7 @@ from kafkalab.control.table import table
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.java import JavaProgram
 from kafkalab.engine.telemetry.levels import LinkState
 from kafkalab.engine.telemetry.rule_wording import rule_words
@@ -67,6 +68,8 @@ def _text(result: object) -> str:
             return "\n".join(record_lines(result))
         case ApplicationSummary():
             return _application(result)
+        case Finding(is_resolved=True):
+            return f"{result} (no longer active)"
         case ClusterSnapshot():
             return _cluster(result)
         case TopicSnapshot():
