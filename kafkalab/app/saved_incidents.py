@@ -39,7 +39,7 @@ class SavedIncidents(Autosave[StoredIncidents]):
         self._context.findings.invalidate()
 
     def _note_change(self, change: ChangeSet) -> None:
-        if change.touches(Part.FINDINGS, Part.STATUSES, Part.NOTICE, Part.APPLICATIONS):
+        if change.touches(Part.FINDINGS, Part.STATUSES, Part.NOTICE, Part.APPLICATIONS, Part.LEDGER_ENTRIES):
             self._save_soon()
 
     def _current(self) -> StoredIncidents:

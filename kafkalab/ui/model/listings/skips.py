@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.findings.skipped import RANGES_MAX
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.findings import Finding, SkippedRange, SkippedRecords
+from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.ui.language import tr_message, trn
 from kafkalab.ui.model.state.ledger import Scope
 
@@ -36,6 +40,40 @@ def skips_in(cluster: ClusterModel, scope: Scope) -> list[Finding]:
     """Return the findings about the skipped records in a part of the ledger. The ledger itself does not count them."""
     found = (finding for finding in cluster.findings if is_unrepaired(cluster, finding))
     return [finding for finding in found if scope.topic in ("", finding.topic) and scope.has_group(finding.group)]
+
+
+def counted_skips(cluster: ClusterModel, after_ms: float) -> Iterator[Finding]:
+    """Yield the ledger's later skips as findings, which is the form in which they outlast the ledger."""
+    by_reader: defaultdict[tuple[str, str, str], list[LedgerEntry]] = defaultdict(list)
+    for entry in cluster.ledger.entries(Scope(), "skipped"):
+        # An entry without an application is about records that have been deleted.
+        if entry.application and entry.topic in cluster.topics and entry.step.at_ms > after_ms:
+            by_reader[entry.application, entry.group, entry.topic].append(entry)
+    for (application, group, topic), entries in by_reader.items():
+        records = sum(entry.records for entry in entries)
+        ranges = sorted(SkippedRange(entry.partition, entry.start_offset, entry.end_offset) for entry in entries)
+        last_ms = max(entry.step.at_ms for entry in entries)
+        text = translatable("Records of {topic} that group {group} skipped without fetching them: {count:,}.")
+        yield Finding(
+            kind="skipped",
+            severity="warning",
+            application=application,
+            client_id=entries[0].client_id,
+            subject=f"{group} {topic}",
+            group=group,
+            topic=topic,
+            title=translatable("Records skipped"),
+            text=text.format(topic=topic, group=group, count=records),
+            advice=translatable("To process them, reset the group's offsets."),
+            first_ms=min(entry.step.at_ms for entry in entries),
+            last_ms=last_ms,
+            is_over=True,
+            setting="",
+            library="",
+            request_ids=(),
+            deed=None,
+            skipped=SkippedRecords(cluster.topics[topic].topic_id, records, tuple(ranges[:RANGES_MAX]), last_ms),
+        )
 
 
 def uncounted_words(findings: Sequence[Finding]) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import Final, NamedTuple
@@ -13,10 +14,11 @@ from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.listings.findings import labeled_message
-from kafkalab.ui.model.listings.skips import is_unrepaired, skipped_ms, urgency
+from kafkalab.ui.model.listings.skips import counted_skips, is_unrepaired, skipped_ms, urgency
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
 from kafkalab.ui.model.ranking.of_skips import SkipKey
 from kafkalab.ui.model.ranking.resent import ResentRecords
+from kafkalab.ui.model.why import CountOf
 
 DISMISSALS_MAX: Final = 1_000
 
@@ -39,6 +41,8 @@ class IncidentMemory:
         self._dismissals: Recent[str, int] = Recent(DISMISSALS_MAX)
         """The ``events`` of each dead-letter topic's entry when it was dismissed, keyed by topic id."""
         self._dismissed_skips: Recent[tuple[str, ...], _SkipDismissal] = Recent(DISMISSALS_MAX)  # keyed by finding
+        self._ledger_dismissed_ms = -math.inf
+        """When the entry for the ledger's skipped records was last dismissed."""
 
     def restore(self, stored: StoredIncidents) -> None:
         """Take over what earlier runs have stored. Call it once."""
@@ -56,6 +60,8 @@ class IncidentMemory:
         if isinstance(entry.key, SkipKey):
             for finding in entry.findings:
                 self._dismissed_skips[finding.key] = _SkipDismissal(cluster.now_ms, entry.events)
+        elif isinstance(entry.key, CountOf) and entry.key.kind == "skipped":
+            self._ledger_dismissed_ms = cluster.now_ms
         elif topic_id := _dead_letter_topic_id(cluster, entry):
             self._dismissals[topic_id] = int(entry.events)
         self.on_change()
@@ -79,6 +85,7 @@ class IncidentMemory:
         """Return what to store, given the live model and its resolved entries, which include those of earlier runs."""
         # An earlier finding is kept even if it is not listed, because its topic and its group may not have loaded yet.
         found = [*self.skips, *(finding for finding in cluster.findings if is_unrepaired(cluster, finding))]
+        found += counted_skips(cluster, self._ledger_dismissed_ms)
         skips = {(finding.key, skipped_ms(finding)): finding for finding in found if not self.is_skip_dismissed(finding, cluster.now_ms)}
         labeled = (replace(finding, text=labeled_message(cluster, finding)) for finding in skips.values())
         return StoredIncidents(

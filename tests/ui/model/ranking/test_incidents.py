@@ -6,6 +6,7 @@ import pytest
 
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.lab.data_dir.incidents_file import encode_incidents, read_incidents
 from kafkalab.ui import language
@@ -14,6 +15,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.of_skips import APPLICATIONS_APART_MAX
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.model.ranking.resolved import RECORDS_TOLD_MAX
+from kafkalab.ui.model.state.ledger import Scope
 from tests.support.window import telemetry_samples as samples
 from tests.ui.model.listings.test_findings import finding
 from tests.ui.window.test_ranked_findings import tell
@@ -191,6 +193,30 @@ def test_skipped_records_survive_restarts_until_they_are_dismissed(model, findin
     assert ranks(later) == [Rank.WARNING]
     later.dismiss(later.entries[0])
     assert not restart(later).entries
+
+
+def count_skip(model, start, total):
+    """Report that the group has sought past two records."""
+    step = lg.LedgerStep(model.now_ms + 1, 1, 0, start + 2, "indexer")
+    entry = lg.LedgerEntry("skipped", "orders", 0, start, start + 2, 2, "seek", step, group="billing")
+    levels = {
+        lg.LedgerKey("orders"): lg.LedgerLevel(groups=(lg.GroupCounts("billing", skipped=total),)),
+        lg.LedgerEntriesKey("orders", 0): lg.LedgerEntriesLevel(entries=(*model.ledger.entries(Scope()), entry)),
+    }
+    model.apply([], levels, 0, model.now_ms + 1)
+
+
+@pytest.mark.parametrize(("is_dismissed", "starts"), [(False, [3, 7]), (True, [7])])
+def test_the_skips_that_the_ledger_has_counted_survive_a_restart(model, findings, restart, is_dismissed, starts):
+    count_skip(model, 3, total=2)
+    if is_dismissed:
+        findings.dismiss(findings.entries[0])
+    count_skip(model, 7, total=4)
+    later = restart(findings)
+    model.apply([], {lg.LedgerKey("orders"): None, lg.LedgerEntriesKey("orders", 0): None}, 0, model.now_ms + 1)
+    (entry,) = later.entries
+    assert entry.rank is Rank.WARNING
+    assert [each.start_offset for each in entry.findings[0].skipped.ranges] == starts
 
 
 def test_stored_records_are_not_listed_once_they_are_deleted(model, findings, restart):
