@@ -388,6 +388,10 @@
       <translation>외 {count}개</translation>
     </message>
     <message>
+      <source>records of {topic} that group {group} skipped without fetching them: {count:,}</source>
+      <translation>{group} 그룹이 받지 않고 건너뛴 {topic} 토픽의 레코드: {count:,}</translation>
+    </message>
+    <message>
       <source>at least {count}</source>
       <translation>{count} 이상</translation>
     </message>
@@ -1827,6 +1831,14 @@
       <translation>열린 트랜잭션 때문에 {partition}을(를) 읽지 못합니다.</translation>
     </message>
     <message>
+      <source>It belongs to {application}.</source>
+      <translation>이 트랜잭션은 {application} 애플리케이션의 것입니다.</translation>
+    </message>
+    <message>
+      <source>It belongs to {application}, which has exited.</source>
+      <translation>이 트랜잭션은 이미 종료된 {application} 애플리케이션의 것입니다.</translation>
+    </message>
+    <message>
       <source>Started at the latest offset</source>
       <translation>최신 오프셋에서 시작</translation>
     </message>
@@ -1853,6 +1865,10 @@
     <message>
       <source>It fetches {topic} from the start again and again, and has committed nothing. It may be failing on a record, or replaying the topic on purpose.</source>
       <translation>{topic} 토픽을 처음부터 반복해서 페치하며 아무것도 커밋하지 않았습니다. 레코드 처리에 실패하고 있거나 의도적으로 토픽을 다시 읽는 중일 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{client} fetched offset {offset} of {partition} at least {times} times in {span}. It is probably failing to process a later record and seeking back to retry the batch.</source>
+      <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}을(를) {span} 동안 {times}번 이상 받았습니다. 그 뒤의 레코드에서 실패해 배치를 다시 처리하려고 되돌아가는 것으로 보입니다.</translation>
     </message>
     <message>
       <source>{client} fetched offset {offset} of {partition} at least {times} times in {span}. It is probably failing to process that record and seeking back to retry it.</source>

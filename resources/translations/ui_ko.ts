@@ -3513,6 +3513,18 @@
   </context>
   <context>
     <name>kafkalab/ui/model/listings/skips.py</name>
+    <message>
+      <source>Records of {topic} that group {group} skipped without fetching them: {count:,}.</source>
+      <translation>{group} 그룹이 받지 않고 건너뛴 {topic} 토픽의 레코드: {count:,}개.</translation>
+    </message>
+    <message>
+      <source>Records skipped</source>
+      <translation>건너뛴 레코드</translation>
+    </message>
+    <message>
+      <source>To process them, reset the group's offsets.</source>
+      <translation>이 레코드를 처리하려면 그룹의 오프셋을 재설정하세요.</translation>
+    </message>
     <message numerus="yes">
       <source>Findings reports {n} skipped records that these counts leave out: {reasons}.</source>
       <translation>

@@ -126,6 +126,16 @@ class RecordCounter:
             writing.counts.update({name: getattr(row, name) - getattr(previous, name) for name in _COUNTS})
             writing.is_exact &= not is_lower_bound("acknowledged", row.limits)
             application.is_changed = True
+        for counts in level.groups:
+            if counts.skipped:
+                self._note_skipped(counts.group, topic, counts.skipped)
+
+    def _note_skipped(self, group: str, topic: str, skipped: int) -> None:
+        for application in self._applications.values():
+            reading = application.readings.get((group, topic))
+            if reading is not None and reading.skipped != skipped:
+                reading.skipped = skipped
+                application.is_changed = True
 
     def _log(self, place: LogPlace) -> _Log:
         return entry(self._logs, place, _Log, LOGS_MAX)

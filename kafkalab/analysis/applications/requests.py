@@ -6,9 +6,10 @@ from collections.abc import Callable, Mapping
 from typing import Any, Final, Protocol
 
 from kafkalab.analysis.applications.state import ConnectionId, Source, TrackedClient, WaitedFor, add_names, reading_of
+from kafkalab.analysis.error_catalog import is_expected
 from kafkalab.analysis.requests.partitions import PartitionFacts, name_of_topic
 from kafkalab.analysis.requests.row import Row
-from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.apis import ApiKey, ApiRole
 from kafkalab.engine.telemetry.applications import ConsumerProtocol
 
 _PROTOCOLS: Final[Mapping[int, ConsumerProtocol]] = {
@@ -58,6 +59,8 @@ def read_request(client: TrackedClient, sample: Sample) -> None:
     row, instance = sample.row, client.instance
     client.last_request = row.id
     instance.apis.add(row.api_key)
+    if row.role is ApiRole.ADMIN and (not row.error_code or is_expected(row.api_key, row.error)):
+        instance.has_administered = True
     if sample.weight > 1 and not row.is_idle:
         instance.application.sampled_apis.add(row.api_key)
     if row.connection.principal not in ("", "User:ANONYMOUS"):

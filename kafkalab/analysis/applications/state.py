@@ -180,6 +180,8 @@ class Instance:
     """The last time that the committed offset advanced for any partition that this application instance reads."""
     written_ms: float = 0.0
     """The time of the instance's latest successful write."""
+    has_administered: bool = False
+    """Whether one of its admin requests was not rejected."""
     connections: set[ConnectionId] = field(default_factory=set)
     clients: dict[str, TrackedClient] = field(default_factory=dict)
     milestones: set[Milestone] = field(default_factory=set)
@@ -378,6 +380,8 @@ class Reading:
     group: str
     topic: str
     records: int = 0
+    skipped: int = 0
+    """The ledger's count of the records that were never delivered to the group."""
     is_exact: bool = True
     is_ambiguous: bool = False
     is_shared: bool = False

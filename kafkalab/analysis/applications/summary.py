@@ -13,7 +13,6 @@ from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.applications.wording import summary_lines
 from kafkalab.engine.capture.packing import CapturedConnection
-from kafkalab.engine.protocol.apis import ApiRole, apis_with
 from kafkalab.engine.telemetry.applications import (
     ApplicationSummary,
     ConsumerSummary,
@@ -30,7 +29,6 @@ from kafkalab.engine.telemetry.view import LevelView
 
 PARTITIONS_REPORTED_MAX: Final = 64
 LIBRARIES_REPORTED_MAX: Final = 3
-_ADMIN_APIS: Final = frozenset(apis_with(ApiRole.ADMIN))
 
 
 def summarize(
@@ -92,7 +90,7 @@ def _ended_program(application: Application) -> Instance | None:
 
 def _has_begun_work(instance: Instance) -> bool:
     has_reached_work = not instance.milestones.isdisjoint(("assigned", "fetched", "committed", "acknowledged"))
-    return has_reached_work or instance.written_ms > 0 or not instance.apis.isdisjoint(_ADMIN_APIS) or not instance.is_seen_from_start
+    return has_reached_work or instance.written_ms > 0 or instance.has_administered or not instance.is_seen_from_start
 
 
 def _has_abandoned_group(application: Application) -> bool:

@@ -182,7 +182,7 @@ class ApplicationSummary(ByFields):
     never leave, so this is False for them.
     """
     has_ended_before_work: bool = False
-    """Whether its last instance has ended without having been assigned a partition, read, written or sent an admin request."""
+    """Whether its last instance has ended without having been assigned a partition, read, written or succeeded with an admin request."""
     was_service: bool = False
     """Whether its last instance has ended after running for longer than a script or a test does. This and ``has_ended_before_work`` are
     False for command-line tools and built-in clients.

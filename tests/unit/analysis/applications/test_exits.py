@@ -2,6 +2,7 @@
 
 import pytest
 
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.unit.analysis.applications import world as worlds
 from tests.unit.analysis.findings.test_rejections import look_up
@@ -34,6 +35,19 @@ def test_reading_writing_and_administering_count_as_work(world, work, expected):
     world.cluster.applications.by_name["billing.py"].latest.is_seen_from_start = True
     world.run(1)
     assert not world.summary.has_ended_before_work
+    world.exit()
+    world.run(1)
+    assert world.summary.has_ended_before_work is expected
+
+
+@pytest.mark.parametrize(("error", "expected"), [(Errors.INVALID_REPLICATION_FACTOR, True), (Errors.TOPIC_ALREADY_EXISTS, False)])
+def test_a_rejected_admin_request_is_no_work(world, error, expected):
+    start(world)
+    request = {"topics": [{"name": "schemas", "num_partitions": 1, "replication_factor": 3, "assignments": [], "configs": []}]}
+    row = row_of((ApiKey.CREATE_TOPICS, 2, request), {"topics": [{"name": "schemas", "error_code": error, "error_message": None}]})
+    row.error_code = error
+    world.send(row)
+    world.cluster.applications.by_name["billing.py"].latest.is_seen_from_start = True
     world.exit()
     world.run(1)
     assert world.summary.has_ended_before_work is expected
