@@ -1,4 +1,4 @@
-"""Measures how many small errors in Raft, replication, the log and the coordinators the deterministic tests notice.
+"""Measures how many small errors the deterministic tests notice, in the engine or in the judging and ranking of applications.
 
 Run ``python -m tests.mutation --seed 1 --count 200``. It needs Cosmic Ray, and Linux or macOS.
 """
@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import argparse
 import sys
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 import pytest
 
@@ -18,12 +19,38 @@ from tests.mutation.mutants import sample
 from tests.mutation.runner import Runner, Verdict
 
 ROOT: Final = Path(__file__).resolve().parents[2]
-ENGINE: Final = ROOT / "kafkalab" / "engine"
-PACKAGES: Final = ("raft", "replica", "log", "coordinator")
-TESTS: Final = (*(f"tests/unit/engine/{name}" for name in (*PACKAGES, "metadata", "share", "broker")), "tests/property/log")
+ENGINE_PACKAGES: Final = ("raft", "replica", "log", "coordinator")
+
+
+class Scope(NamedTuple):
+    """The code to change, and the tests to run. Paths are relative to the repository."""
+
+    parts: Mapping[str, Sequence[str]]
+    """The packages and modules of each part. All parts get the same number of mutants."""
+    tests: Sequence[str]
+    markers: str
+
+
+SCOPES: Final = {
+    "engine": Scope(
+        parts={name: [f"kafkalab/engine/{name}"] for name in ENGINE_PACKAGES},
+        tests=[*(f"tests/unit/engine/{name}" for name in (*ENGINE_PACKAGES, "metadata", "share", "broker")), "tests/property/log"],
+        markers="not thorough",
+    ),
+    "applications": Scope(
+        parts={"judging": ["kafkalab/analysis/applications"], "ranking": ["kafkalab/analysis/ranking.py", "kafkalab/ui/model/ranking"]},
+        tests=[
+            *(f"tests/unit/analysis/{name}" for name in ("applications", "findings", "test_ranking.py")),
+            *(f"tests/ui/model/{name}" for name in ("ranking", "listings", "state")),
+            "tests/ui/window/test_ranked_findings.py",
+            "tests/replays",
+        ],
+        markers="not thorough and not integration",
+    ),
+}
 START_PROCESSES: Final = "lock_is_compatible_with_apache_kafka or lock_holds_between_processes"
 PYTEST_OPTIONS: Final = (
-    *("-m", "not thorough", "-k", f"not ({START_PROCESSES})"),
+    *("-k", f"not ({START_PROCESSES})"),
     *("-qq", "--tb=no", "--capture=sys", "--timeout=0", "-p", "no:cacheprovider"),
 )
 
@@ -39,13 +66,17 @@ def _print_verdict(verdict: Verdict) -> None:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--scope", choices=SCOPES, default="engine")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--count", type=int, default=200, help="the number of mutants, divided equally among the packages")
+    parser.add_argument("--count", type=int, default=200, help="the number of mutants, divided equally among the parts")
     parser.add_argument("--only", metavar="NAME,...", help="try only these mutants of the sample")
-    parser.add_argument("tests", nargs="*", default=[str(ROOT / path) for path in TESTS], help="run these tests instead")
+    parser.add_argument("tests", nargs="*", help="run these tests instead")
     options = parser.parse_args()
 
-    mutants = [mutant for name in PACKAGES for mutant in sample(ENGINE / name, options.seed, options.count // len(PACKAGES))]
+    scope = SCOPES[options.scope]
+    count = options.count // len(scope.parts)
+    samples = {name: sample([ROOT / path for path in paths], options.seed, count) for name, paths in scope.parts.items()}
+    mutants = [mutant for own in samples.values() for mutant in own]
     if options.only:
         by_name = {mutant.name: mutant for mutant in mutants}
         if unknown := set(options.only.split(",")) - by_name.keys():
@@ -58,9 +89,10 @@ def main() -> int:
         verdicts.append(verdict)
         _print_verdict(verdict)
 
-    status = pytest.main([*PYTEST_OPTIONS, *options.tests], plugins=[Runner(mutants, report)])
-    for name in PACKAGES:
-        kills = [verdict.killed_by is not None for verdict in verdicts if verdict.mutant.path.is_relative_to(ENGINE / name)]
+    tests = options.tests or [str(ROOT / path) for path in scope.tests]
+    status = pytest.main([*PYTEST_OPTIONS, "-m", scope.markers, *tests], plugins=[Runner(mutants, report)])
+    for name, own in samples.items():
+        kills = [verdict.killed_by is not None for verdict in verdicts if verdict.mutant in own]
         print(f"{name}: {sum(kills)} of {len(kills)} killed")
     return status
 

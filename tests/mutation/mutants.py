@@ -6,7 +6,7 @@ import ast
 import hashlib
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
@@ -82,9 +82,13 @@ class Mutant:
         return True
 
 
-def sample(package: Path, seed: int, count: int) -> list[Mutant]:
-    """Draw from all possible mutants of the package with equal probability."""
-    mutants = [mutant for path in sorted(package.rglob("*.py")) for mutant in _mutants_of(path, package, seed)]
+def sample(sources: Iterable[Path], seed: int, count: int) -> list[Mutant]:
+    """Draw from all possible mutants of some packages and modules with equal probability."""
+    mutants: list[Mutant] = []
+    for source in sources:
+        paths = sorted(source.rglob("*.py")) if source.is_dir() else [source]
+        for path in paths:
+            mutants += _mutants_of(path, source, seed)
     mutants.sort(key=lambda mutant: mutant.name)
     return list(islice(filter(Mutant.is_valid, mutants), count))
 
