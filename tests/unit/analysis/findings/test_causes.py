@@ -44,7 +44,8 @@ def finding(kind: str = SYMPTOM, **changes: Any) -> Finding:
 )
 def test_a_cause_hides_only_its_own_symptoms(cause: dict[str, Any], symptom: dict[str, Any], is_hidden: bool) -> None:
     findings = [finding(CAUSE, **cause), finding(**symptom)]
-    assert set(root_causes(findings)) == set(findings[:1] if is_hidden else findings)
+    expected = findings[:1] if is_hidden else findings
+    assert set(root_causes(findings)) == set(expected)
 
 
 def test_generated_client_ids_share_a_finding_and_custom_ids_do_not() -> None:
