@@ -4,13 +4,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Hashable
-from typing import Final
 
 from kafkalab.analysis.applications.faults import AT_WORK_WITHIN_MS, Faults
 from kafkalab.analysis.applications.state import Instance, Recovery, Work, entry
-
-STOPPING_MS: Final = 1_000
-"""A broker can still report work this long after the event of its failure."""
 
 
 def note_work(instance: Instance, work: Work, subject: Hashable, node_id: int, span_ms: tuple[float, float], faults: Faults) -> None:
@@ -19,12 +15,15 @@ def note_work(instance: Instance, work: Work, subject: Hashable, node_id: int, s
     :param subject: what the work was for: a partition or a group. Its broker changes in a failover.
     """
     first_ms, last_ms = span_ms
+    if node_id in faults.down:
+        # A broker can still report work just after the event of its failure.
+        last_ms = min(last_ms, faults.failures.get(node_id, last_ms))
     previous_id, previous_ms = entry(instance.served, (work, subject), lambda: (node_id, last_ms))
     instance.served[work, subject] = node_id, last_ms
     failed_ms = faults.failures.get(previous_id)
     if failed_ms is None or node_id in faults.down or first_ms <= max(previous_ms, failed_ms):
         return
-    if not failed_ms - AT_WORK_WITHIN_MS <= previous_ms <= failed_ms + STOPPING_MS:
+    if not failed_ms - AT_WORK_WITHIN_MS <= previous_ms <= failed_ms:
         return
     if instance.recovery is None or instance.recovery.failed_ms < failed_ms:
         instance.recovery = Recovery(previous_id, failed_ms)

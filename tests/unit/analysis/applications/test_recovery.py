@@ -71,6 +71,13 @@ def test_work_on_other_brokers_is_no_recovery(failover):
     assert failover.after_ms() is None
 
 
+def test_work_that_a_broker_finishes_while_it_is_killed_came_before_the_failure(failover):
+    failover.kill()
+    failover.write(0.1, 2)
+    failover.write(9, 3)
+    assert failover.after_ms() == {"write": 9_000}
+
+
 @pytest.mark.parametrize("before_s", [None, -60])
 def test_a_client_that_was_not_at_work_has_no_recovery(failover, before_s):
     if before_s is not None:
