@@ -33,3 +33,21 @@ def test_the_finding_points_to_the_unusual_record_of_a_batch_that_is_retried(wor
         world.position = world.committed
         world.run(1, world.fetch)
     assert world.findings["same-offset"].offset == offset
+
+
+def test_a_dead_letter_that_is_sent_just_after_the_commit_is_no_skip(world):
+    world.diagnoses.append(SameOffset(world.cluster))
+    world.join()
+    world.work(3)
+    world.write(BAD, GOOD)
+    for _ in range(7):
+        world.cluster.now_ms += 10
+        world.position = world.committed
+        world.fetch()
+    world.commit()
+    world.cluster.applications.settle(world.cluster.now_ms + 100)
+    application = world.cluster.applications.by_name["billing.py"]
+    application.forwarded.append(("billing", world.cluster.now_ms + 500))
+    world.run(3)
+    (retry,) = application.retries.values()
+    assert retry.fate == "passed"

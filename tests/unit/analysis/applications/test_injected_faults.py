@@ -163,3 +163,7 @@ def test_the_finding_ends_with_the_application(ruled):
     ruled.exit(0)
     ruled.run(1)
     assert outline(ruled) == []
+
+
+def test_one_injected_error_that_is_retried_at_once_holds_up_nothing(ruled):
+    assert ruled.run(1, ruled.process, lambda: hit(ruled, Effect.ERROR)) == ["ok"]

@@ -103,6 +103,22 @@ def test_a_long_commit_interval_is_learned():
     assert statuses(judged(lambda now_s: now_s, lambda _: 20, timer_s=120, seconds=3_600)) == ["stuck", "ok"]
 
 
+def test_a_slow_record_is_remembered_for_five_minutes():
+    changes = judged(lambda now_s: now_s, lambda now_s: 0 if now_s % 290 >= 274 else 20, batch_max=500, seconds=1_200)
+    assert statuses(changes) == ["stuck", "ok"]
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_the_jitter_of_a_fast_consumer_is_no_growth(seed):
+    chance = random.Random(seed)
+    pace = Pace(0)
+    seen = set()
+    for second in range(600):
+        pace.observe([Standing("orders", 0, 1_000 * second, chance.randrange(100, 900))], second * 1000)
+        seen.add(status_of(pace))
+    assert seen == {"ok"}
+
+
 def test_time_held_up_or_suspended_is_not_a_stall():
     pace = Pace(0)
     for now_ms in range(0, 100_000, 500):

@@ -422,3 +422,11 @@ def test_a_dead_group_stays_marked_after_its_offsets_are_moved_a_little(interval
         dead(group)
 
     assert verdict_of(Group().run(moved, intervals_s).last) == "stopped?"
+
+
+def test_a_long_sleep_is_not_taken_for_the_usual_time_between_commits() -> None:
+    group = Group().run(healthy, (4,), until_s=100)
+    group.second += 3_600
+    group.work(commit_s=1)
+    group.run(healthy, (4,), until_s=group.second + 20)
+    assert verdict_of(group.run(hung, (4,), until_s=group.second + 300).last) == "stuck"
