@@ -18,7 +18,7 @@ from kafkalab.analysis.applications.trend import LagBounds, Trend
 PATIENCE_MS_MIN: Final = 15_000
 """The shortest wait that counts as stalled. It is three times the usual auto-commit interval."""
 FIRST_PATIENCE_MS: Final = 30_000
-"""The shortest wait that counts as stalled while the rhythm is unknown."""
+"""The shortest wait that counts as stalled until the second commit."""
 LATE_MS_MIN: Final = 7_500
 """The shortest wait that counts as late. It is the usual auto-commit interval, plus a margin."""
 PATIENCE_FACTOR_MIN: Final = 2.5
@@ -26,8 +26,6 @@ PATIENCE_FACTOR_MAX: Final = 12.0
 RHYTHM_MEMORY_MS: Final = 300_000
 RHYTHM_COMMITS_MIN: Final = 3
 """How many commits show a rhythm."""
-FULL_MS_MIN: Final = 5_000
-"""How long a consumer that commits every so many records may take once it has that many."""
 STEP_MS_MAX: Final = 2_000
 """The most time that one observation can add to a wait. A longer gap means that KafkaLab itself was not running."""
 
@@ -87,8 +85,8 @@ class Wait:
 
     @property
     def may_be_collecting(self) -> bool:
-        """Whether the consumer may still be waiting for as many records as it usually commits at once."""
-        return self.full_ms < FULL_MS_MIN
+        """Whether the consumer may still be waiting for as many records as it usually commits at once, or be processing them."""
+        return self.full_ms < LATE_MS_MIN
 
     def forgive(self) -> None:
         """Start counting again, unless the consumer has already shown that it leaves this partition out."""
@@ -142,6 +140,10 @@ class Rhythm:
         if waited_ms >= self.interval_ms or now_ms > self._remembered_until_ms:
             self.interval_ms = waited_ms
             self._remembered_until_ms = now_ms + max(RHYTHM_MEMORY_MS, PATIENCE_FACTOR_MAX * waited_ms)
+
+    def expire(self) -> None:
+        """Let the next commit replace the interval, even if it takes less time."""
+        self._remembered_until_ms = -math.inf
 
 
 def _growth(earlier: _Batch, batch: _Batch) -> float:
@@ -307,7 +309,7 @@ def _extend(wait: Wait, clock: Clock, step_ms: float, *, is_full: bool) -> None:
 def _grade(wait: Wait, rhythm: Rhythm, interval_ms_min: float) -> None:
     patience_ms = max(rhythm.patience_ms, PATIENCE_FACTOR_MIN * interval_ms_min)
     late_ms = rhythm.late_ms(interval_ms_min)
-    patience_ms_min = PATIENCE_MS_MIN if rhythm.is_known else FIRST_PATIENCE_MS
+    patience_ms_min = PATIENCE_MS_MIN if rhythm.commits > 1 else FIRST_PATIENCE_MS
     # Between two commits, it is not known whether the consumer is busy with another partition.
     proven_ms = max(wait.passed_ms, wait.neglected_ms - wait.passed_ms)
     wait.is_stalled |= proven_ms >= max(patience_ms, patience_ms_min)

@@ -17,7 +17,6 @@ from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, PartitionKey, ReplicaLevel, TopicKey
@@ -48,7 +47,6 @@ class StatusKeeper:
         self._thread: threading.Thread | None = None
         self._sampled_ms: dict[str, float] = {}
         self._members_read_ms: dict[str, float] = {}
-        self._ends_read_ms: dict[TopicPartition, float] = {}
         self._leaders: dict[Position, int] = {}
         self._brokers: frozenset[int] = frozenset()
         self._heard_ms = math.inf
@@ -151,15 +149,11 @@ class StatusKeeper:
         self._brokers = brokers
         if polled.groups_read or polled.partitions_read:
             self._heard_ms = polled.at_ms
-        self._ends_read_ms.update(polled.partitions_read)
-        if len(self._ends_read_ms) > len(polled.levels):
-            self._ends_read_ms = {key: at_ms for key, at_ms in self._ends_read_ms.items() if PartitionKey(*key) in polled.levels}
 
     def _topic_samples(self, view: LevelView, due: Mapping[str, float]) -> dict[str, dict[str, TopicSample]]:
         partitions: dict[str, defaultdict[str, dict[int, PartitionSample]]] = {name: defaultdict(dict) for name in due}
         for (name, topic, partition), offset in _offsets(view, due).items():
-            age_ms = max(0.0, due[name] - self._ends_read_ms.get(TopicPartition(topic, partition), due[name]))
-            partitions[name][topic][partition] = _partition_sample(offset, view.leader_replica(topic, partition), age_ms)
+            partitions[name][topic][partition] = _partition_sample(offset, view.leader_replica(topic, partition))
         return {name: _with_topic_ids(view, topics) for name, topics in partitions.items()}
 
     def _publish(self) -> None:
@@ -182,11 +176,11 @@ def _offsets(view: LevelView, groups: Collection[str]) -> dict[tuple[str, str, i
     return offsets
 
 
-def _partition_sample(committed: int | None, replica: ReplicaLevel | None, age_ms: float) -> PartitionSample:
+def _partition_sample(committed: int | None, replica: ReplicaLevel | None) -> PartitionSample:
     if replica is None or replica.high_watermark < 0:
-        return PartitionSample(committed, None, age_ms)
+        return PartitionSample(committed, None)
     end = replica.high_watermark if replica.last_stable_offset < 0 else replica.last_stable_offset
-    return PartitionSample(committed, range(max(0, replica.log_start_offset), end), age_ms, end < replica.high_watermark)
+    return PartitionSample(committed, range(max(0, replica.log_start_offset), end), end < replica.high_watermark)
 
 
 def _with_topic_ids(view: LevelView, topics: Mapping[str, Mapping[int, PartitionSample]]) -> dict[str, TopicSample]:

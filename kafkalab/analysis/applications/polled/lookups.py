@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.deliveries import RECORDS_AFTER
 from kafkalab.analysis.applications.odd_records import find_odd_record
+from kafkalab.analysis.applications.pace import LATE_MS_MIN
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.polled.verdicts import is_abandoned
@@ -33,8 +34,11 @@ def places_to_look_up(group: PolledGroup) -> Iterator[Place]:
         is_unsubscribed = topic.attendance.active_ms is None and bool(group.member_ids)
         if is_unsubscribed or is_abandoned(topic, group.read_ms):
             continue
-        late_ms = pace.rhythm.late_ms(group.commit_ms_min)
-        if topic.attendance.active_ms != group.read_ms and not topic.has_leftovers:
+        is_unattended = topic.attendance.active_ms != group.read_ms
+        # Members that have left will not commit, however rarely they used to.
+        has_left = is_unattended and bool(group.last_member_ids)
+        late_ms = LATE_MS_MIN if has_left else pace.rhythm.late_ms(group.commit_ms_min)
+        if is_unattended and not topic.has_leftovers:
             late_ms = max(late_ms, topic.attendance.returns.late_ms(0.0))
         yield from _unread_places(group, topic, late_ms)
 

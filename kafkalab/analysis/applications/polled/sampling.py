@@ -24,8 +24,6 @@ class PartitionSample(NamedTuple):
     """None if a member has the partition, and the group has no offset for it."""
     readable: range | None
     """From the log start offset to the last stable offset. None without a leader's report."""
-    age_ms: float = 0.0
-    """How much older ``readable`` is than ``committed``."""
     has_open_transaction: bool = False
     """Whether the log goes on after ``readable``."""
 
@@ -73,12 +71,16 @@ class Sampling:
         if level.members:
             group.commit_ms_min = framework_commit_ms(level, (member.client_id for member in level.members))
         group.topics = {name: self._known_topic(name, sample) for name, sample in self._sample.topics.items()}
+        starting = [name for name, topic in group.topics.items() if topic.is_uncommitted]
         standings = [standing for name in group.topics for standing in self._take_topic(name)]
         group.pace.observe(standings, self._now_ms, interval_ms_min=group.commit_ms_min)
         for name, pace in group.pace.topics.items():
             topic = group.topics[name]
             for partition, place in topic.places.items():
                 place.wait = pace.partitions[partition].wait
+            if name in starting:
+                # The wait for a group's first commit includes its startup.
+                pace.rhythm.expire()
             if not topic.attendance.has_members and topic.attendance.away_ms:
                 # Lag that builds up between the runs of a batch job does not show that it is too slow.
                 pace.trend.restart()
@@ -117,12 +119,12 @@ class Sampling:
             if moves.get(number, 0) < 0:
                 self._moves.append(_Move(place.position, -moves[number]))
         is_active = self._attend(name, {number for number, moved in moves.items() if moved > 0})
-        return [self._standing(place, samples[number], moves.get(number, 0), is_active=is_active) for number, place in topic.places.items()]
+        return [self._standing(place, samples[number], is_active=is_active) for number, place in topic.places.items()]
 
     def _owner(self, topic: str, partition: int) -> str:
         return self._owners.get((topic, partition), "")
 
-    def _standing(self, place: Place, sample: PartitionSample, moved: int, *, is_active: bool) -> Standing:
+    def _standing(self, place: Place, sample: PartitionSample, *, is_active: bool) -> Standing:
         if not is_active:
             clock = Clock.AWAY
         elif self._is_disturbed or self._is_rebalancing or sample.readable is None:
@@ -130,9 +132,8 @@ class Sampling:
         else:
             clock = Clock.RUNNING
         topic, partition, offset = place.position
-        unseen = round(max(0, moved) * sample.age_ms / self._step_ms) if self._step_ms else 0
         backlog = waiting_records(self._group, place)
-        left = LagBounds(min(place.left_min, backlog), place.offsets + unseen)
+        left = LagBounds(min(place.left_min, backlog), place.offsets)
         return Standing(topic, partition, offset, backlog, clock=clock, owner=self._owner(topic, partition), left=left)
 
     def _place(self, topic: str, partition: int, sample: PartitionSample, old: Place | None) -> Place:

@@ -98,6 +98,11 @@ class PolledTopic:
     status: GroupStatus = field(default_factory=GroupStatus)
 
     @property
+    def is_uncommitted(self) -> bool:
+        """Whether members have its partitions, and the group has no offset for any of them."""
+        return bool(self.places) and all(place.is_assumed for place in self.places.values())
+
+    @property
     def has_leftovers(self) -> bool:
         """Whether the last commit left older records unread. A batch job leaves none, but a reset of the offsets can."""
         return any(place.left_min > 1 for place in self.places.values())

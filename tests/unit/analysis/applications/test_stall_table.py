@@ -64,7 +64,12 @@ def unusual_record(world, usual_s):
     return world.receive
 
 
-def few_commits(world, usual_s):
+def one_commit(world, usual_s):
+    commit_every(world, usual_s, 1)
+    return world.receive
+
+
+def two_commits(world, usual_s):
     commit_every(world, usual_s, 2)
     return world.receive
 
@@ -100,8 +105,9 @@ CASES = [
     ("Never committed", never_committed, 0),
     ("Unusual record", unusual_record, 1),
     ("Unusual record", unusual_record, 20),
-    ("Few commits", few_commits, 5),
-    ("Few commits", few_commits, 20),
+    ("One commit", one_commit, 5),
+    ("Two commits", two_commits, 5),
+    ("Two commits", two_commits, 20),
     ("Growing batches", growing_batches, 9),
     ("Steady", steady, 1),
     ("Steady", steady, 5),
