@@ -14,6 +14,11 @@ def falsehoods(scores):
     return {(score.service, score.judge): score.falsehoods for score in scores if score.falsehoods}
 
 
+def delayed_case(name):
+    """Only the shortest run that has each kind of bug fits into the time of ``make test`` four more times."""
+    return name if name == "bugs-kafkajs" else pytest.param(name, marks=pytest.mark.integration)
+
+
 def test_each_scenario_is_recorded():
     assert sorted(SCENARIOS) == RUNS
 
@@ -31,8 +36,7 @@ def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
     assert "\n".join([HEADING, *map(format_score, scores)]) == snapshot
 
 
-@pytest.mark.integration
 @pytest.mark.parametrize("delayed", INPUTS)
-@pytest.mark.parametrize("name", RUNS)
+@pytest.mark.parametrize("name", [delayed_case(name) for name in RUNS])
 def test_an_input_that_is_a_round_late_makes_no_certain_statement_false(name, delayed):
     assert falsehoods(local_scores(load_run(name), delayed)) == {}
