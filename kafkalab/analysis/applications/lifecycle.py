@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from typing import Final
 
+from kafkalab.analysis.applications.identities import known_by
 from kafkalab.analysis.applications.state import (
     ENTRIES_MAX,
     SETUP_APIS,
@@ -105,8 +106,8 @@ class KnownApplications:
         if not all(each.may_be_stray for each in application.instances):
             return False
         stray = application.latest
-        clients = (client for other in self.by_name.values() for client in other.clients() if client.instance.pid is not None)
-        instances = (client.instance for client in clients if client.id in stray.clients)
+        clients = (client for other in self.by_name.values() if other is not application for client in other.clients())
+        instances = (client.instance for client in clients if client.id in stray.clients and _may_own(client.instance, stray))
         after_ms, before_ms = stray.started_ms - RESTART_MS_MIN, stray.last_ms + RECONNECT_MS_MAX
         # A process seems idle if all of its requests use the unresolved connection.
         may_seem_idle = is_unresolved(stray.id)
@@ -138,6 +139,11 @@ class ConnectedApplications(KnownApplications):
 
     def _instance_of(self, level: ConnectionLevel, now_ms: float) -> Instance:
         return self.client(level.application, level.instance, level.client_id, now_ms).instance
+
+
+def _may_own(instance: Instance, stray: Instance) -> bool:
+    """Whether an unidentified connection may come from an instance's process. An instance in a container is known by its address."""
+    return instance.pid is not None or (instance.id == stray.id and known_by(instance) == "container")
 
 
 def end(instance: Instance, *, has_exited: bool) -> None:

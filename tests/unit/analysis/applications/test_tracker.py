@@ -107,6 +107,18 @@ def test_an_unidentified_bootstrap_connection_is_not_a_separate_application(trac
     assert tracker.summaries.keys() == names
 
 
+@pytest.mark.parametrize(("address", "names"), [("10.0.0.2", {"fraud.jar"}), ("10.0.0.3", {"fraud.jar", "fraud"})])
+def test_a_bootstrap_connection_that_closed_before_its_container_was_found_is_no_application(tracker, address, names):
+    for application, instance, known_by in [("fraud", address, "address"), ("fraud.jar", "10.0.0.2", "container")]:
+        row = row_of(METADATA, client_id="fraud")
+        row.origin = row.origin._replace(connection=row.connection._replace(application=application, instance=instance, known_by=known_by))
+        tracker.take_row(Seen(row), is_open=True)
+    tracker.by_name["fraud"].latest.connections.clear()
+    tracker.mark_exited()
+    tracker.settle(0)
+    assert tracker.summaries.keys() == names
+
+
 def test_unidentified_bootstrap_connections_of_several_processes_are_not_an_application(tracker):
     def connect(application, instance, at_ms):
         row = row_of(METADATA, client_id="rdkafka")
