@@ -49,9 +49,8 @@ def tell(model: ClusterModel, status, *found, name="flights", **fields):
     ended_ms = model.now_ms if status == "exited" else None
     instances = (InstanceSummary("7", ended_ms=ended_ms, known_by="process"),)
     reads = (TopicReads("orders", "billing", lag=9),)
-    summary = ApplicationSummary(
-        name=name, status=status, status_reason="Why.", ended_ms=ended_ms, instances=instances, reads=reads, **fields
-    )
+    fields = {"instances": instances, "reads": reads} | fields
+    summary = ApplicationSummary(name=name, status=status, status_reason="Why.", ended_ms=ended_ms, **fields)
     return model.apply([], {ApplicationKey(name): summary, FindingsKey(): FindingsLevel(findings=found)}, 0, model.now_ms + 1)
 
 

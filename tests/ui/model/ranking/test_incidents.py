@@ -10,32 +10,15 @@ from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.lab.data_dir.incidents_file import encode_incidents, read_incidents
 from kafkalab.ui import language
-from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.of_skips import APPLICATIONS_APART_MAX
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.model.ranking.resolved import RECORDS_TOLD_MAX
 from kafkalab.ui.model.state.ledger import Scope
-from tests.support.window import telemetry_samples as samples
 from tests.ui.model.listings.test_findings import finding
 from tests.ui.window.test_ranked_findings import tell
 
 VANISHED = {"has_abandoned_group": True}
-
-
-@pytest.fixture
-def model():
-    return ClusterModel()
-
-
-@pytest.fixture
-def cluster(model):
-    return samples.running(model)
-
-
-@pytest.fixture
-def findings(model, cluster):
-    return RankedList(model)
 
 
 @pytest.fixture

@@ -5,8 +5,10 @@ import pytest
 from kafkalab.analysis.findings.diagnoses.restarts import SameRecordsEachStart
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.levels import GroupKey
+from tests.support.clients.wire import fetch
 from tests.unit.analysis.applications.world import GOOD, WHO, World
 from tests.unit.analysis.findings.test_rejections import look_up
+from tests.unit.analysis.requests.rows import fetched, row_of
 
 
 def restart(world: World, monkeypatch, pid):
@@ -72,6 +74,18 @@ def test_a_consumer_that_never_gets_into_a_compressed_batch_is_not_told_to_commi
     restart(world, monkeypatch, 4903)
     assert world.run(1) == [status]
     assert world.findings["same-records-each-start"].setting == setting
+
+
+def test_a_consumer_that_fetches_beyond_a_compressed_batch_can_read_it(world, monkeypatch):
+    world.diagnoses.append(SameRecordsEachStart(world.cluster))
+    world.arrive()
+    for pid in range(4900, 4903):
+        restart(world, monkeypatch, pid)
+        world.group("Stable")
+        world.run(1, lambda: world.fetch(codec=Codec.SNAPPY), lambda: world.send(row_of(fetch("orders", 2), fetched("orders", b""))))
+        world.exit()
+        world.run(1)
+    assert world.findings["same-records-each-start"].setting == "enable.auto.commit"
 
 
 def test_a_new_process_is_not_said_to_have_nothing_to_do(world, monkeypatch, snapshot):

@@ -430,3 +430,12 @@ def test_a_long_sleep_is_not_taken_for_the_usual_time_between_commits() -> None:
     group.work(commit_s=1)
     group.run(healthy, (4,), until_s=group.second + 20)
     assert verdict_of(group.run(hung, (4,), until_s=group.second + 300).last) == "stuck"
+
+
+def test_the_members_of_an_unsettled_group_are_read_often_but_not_with_every_sample() -> None:
+    group = Group(members_interval_s=1_000, reads_wanted_members=True, state="PreparingRebalance")
+    reads_ms = set()
+    for second in range(0, 60, 4):
+        reads_ms.add(group.run(lambda group: group.write(1), (4,), until_s=second).members_ms)
+        group.second += 3
+    assert len(reads_ms) == 5
