@@ -18,6 +18,7 @@ LESSON = """# Title
 MODE
 brokers: 2
 prepare: create-topic orders 1 1 retention.ms=7200000
+prepare: reassign orders 0 1
 prepare: start-producer shop orders rate=1
 prepare: start-consumer billing orders stopped
 prepare: cut 1 2
@@ -34,6 +35,8 @@ until: records orders key=bob > 0
 ~~~
 """
 STRAYS = {
+    # Nothing writes to broker 2 yet. A write would crash it, and in ZooKeeper mode it cannot rejoin across the cut.
+    "fill-disk 2": ("state 2", "running"),
     "alter-topic orders retention.ms=9000000": ("setting orders retention.ms", "7200000"),
     "alter-topic orders max.message.bytes=10": ("setting orders max.message.bytes", "1048588"),
     "alter-brokers log.cleanup.policy=compact": ("setting orders cleanup.policy", "delete"),
@@ -42,7 +45,6 @@ STRAYS = {
     "start-program billing": ("program-state billing", "stopped"),
     "change-program shop acks=1 enable.idempotence=false": ("program-setting shop acks", "all"),
     "start-consumer extra orders": ("program-state extra", "none"),
-    "fill-disk 2": ("state 2", "running"),
 }
 
 
