@@ -98,6 +98,7 @@ def await_progress(lab: Lab, groups: list[str], members: int) -> None:
         wait_for(lambda name=name: has_progressed(name), f"progress of {name} with {members} members", WAIT_S)
 
 
+@pytest.mark.real_timeouts
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize(
