@@ -12,7 +12,9 @@ async function main(servers, topic, stopFile) {
   await consumer.subscribe({ topics: [topic] })
   await consumer.run({ eachMessage: async () => {} })
   for (let number = 0; !existsSync(stopFile); number++) {
-    await producer.send({ topic, messages: [{ key: `key-${number}`, value: 'value' }] }).catch(console.error)
+    // The test recognizes a duplicate by its timestamp, which KafkaJS would otherwise set again for each retry.
+    const message = { key: `key-${number}`, value: 'value', timestamp: String(Date.now()) }
+    await producer.send({ topic, messages: [message] }).catch(console.error)
     await sleep(50)
   }
   await consumer.disconnect()
