@@ -5,13 +5,13 @@
 from __future__ import annotations
 
 import argparse
-import re
 import sys
 import tempfile
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from statistics import mean, median
 
+from tests.replays.history import history
 from tests.replays.recorder import recording
 from tests.replays.replay import INPUTS, replay_local, replay_polled
 from tests.replays.run_file import DIRECTORY, SUFFIX, RecordedRun, decode_run, encode_run, load_run, run_names
@@ -23,7 +23,7 @@ def record(name: str) -> None:
     with tempfile.TemporaryDirectory() as directory, recording() as recorder:
         SCENARIOS[name](recorder, Path(directory))
     data = encode_run(recorder.finished)
-    assert local_scores(decode_run(data)) == local_scores(recorder.finished), "the file does not hold all of the inputs"
+    assert replay_local(decode_run(data)) == replay_local(recorder.finished), "the file does not hold all of the inputs"
     (DIRECTORY / f"{name}{SUFFIX}").write_bytes(data)
     print(f"recorded {name}: {len(data) / 1000:.0f} kB", flush=True)
 
@@ -34,7 +34,7 @@ def print_scoreboard(names: Sequence[str], delayed: str) -> bool:
     print(HEADING)
     for name in names:
         run = load_run(name)
-        own = [*local_scores(run, delayed), *polled_scores(run)]
+        own = [*local_scores(run, replay_local(run, delayed)), *polled_scores(run, replay_polled(run))]
         print(f"-- {name}", *map(format_score, own), sep="\n", flush=True)
         scores += own
     for judge in ("local", "attached"):
@@ -56,24 +56,9 @@ def _print_totals(judge: str, scores: Sequence[Score]) -> None:
 
 
 def print_history(run: RecordedRun, service: str, delayed: str) -> None:
-    """Print each change in what the judges say about a service. Times count from its fault, if it has one."""
     for subject in run.subjects:
-        if subject.name != service:
-            continue
-        zero_s = (run.local_frames[0].at_ms if subject.fault is None else subject.fault.since_ms) / 1000
-        print(subject.name, subject.fault or "healthy")
-        samples = (sample._replace(at_s=sample.at_s - zero_s) for sample in replay_local(run, delayed)[service])
-        _print_changes("\n".join([str(sample), *(f"          {finding}" for finding in sample.findings)]) for sample in samples)
-        _print_changes(f"{sample.at_s - zero_s:6.1f} s  attached: {sample.status}" for sample in replay_polled(run)[service])
-
-
-def _print_changes(lines: Iterable[str]) -> None:
-    previous = ""
-    for line in lines:
-        gist = re.sub(r"[-\d ,.]+", "", line)
-        if gist != previous:
-            print(line)
-        previous = gist
+        if subject.name == service:
+            print(*history(run, subject, replay_local(run, delayed)[service], replay_polled(run)[service]), sep="\n")
 
 
 def main() -> int:

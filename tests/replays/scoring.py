@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
 from tests.conformance.status import statements
 from tests.conformance.status.habits import habits_of
 from tests.conformance.status.run import Sample
-from tests.replays.replay import PolledSample, replay_local, replay_polled
+from tests.replays.replay import PolledSample
 from tests.replays.run_file import Fault, RecordedRun, Subject
 
 UNNOTICED_S: Final = 20.0
@@ -47,14 +47,12 @@ class Score(NamedTuple):
     falsehoods: tuple[str, ...]
 
 
-def local_scores(run: RecordedRun, delayed: str = "") -> list[Score]:
-    samples = replay_local(run, delayed)
+def local_scores(run: RecordedRun, samples: Mapping[str, Sequence[Sample]]) -> list[Score]:
     return [_score(subject, "local", subject.fault, list(local_statements(subject, samples[subject.name]))) for subject in run.subjects]
 
 
-def polled_scores(run: RecordedRun) -> list[Score]:
+def polled_scores(run: RecordedRun, samples: Mapping[str, Sequence[PolledSample]]) -> list[Score]:
     """Score the services whose groups an attached cluster can judge."""
-    samples = replay_polled(run)
     scores = []
     for subject in run.subjects:
         if habits_of(subject.library).commit_s and subject.library != "share-consumer":

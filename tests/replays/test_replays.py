@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.replays.replay import INPUTS
+from tests.replays.history import history
+from tests.replays.replay import INPUTS, replay_local, replay_polled
 from tests.replays.run_file import DIRECTORY, load_run, run_names
 from tests.replays.scenarios import SCENARIOS
 from tests.replays.scoring import HEADING, format_score, local_scores, polled_scores
@@ -30,13 +31,18 @@ def test_the_runs_take_less_than_ten_megabytes():
 @pytest.mark.parametrize("name", RUNS)
 def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
     run = load_run(name)
-    scores = [*local_scores(run), *polled_scores(run)]
+    local = replay_local(run)
+    polled = replay_polled(run)
+    scores = [*local_scores(run, local), *polled_scores(run, polled)]
     assert falsehoods(scores) == {}
     assert [score.service for score in scores if score.judge == "local" and score.truth != "healthy" and score.found_s is None] == []
     assert "\n".join([HEADING, *map(format_score, scores)]) == snapshot
+    lines = [line for subject in run.subjects for line in history(run, subject, local[subject.name], polled[subject.name])]
+    assert "\n".join(lines) == snapshot(name="history")
 
 
 @pytest.mark.parametrize("delayed", INPUTS)
 @pytest.mark.parametrize("name", [delayed_case(name) for name in RUNS])
 def test_an_input_that_is_a_round_late_makes_no_certain_statement_false(name, delayed):
-    assert falsehoods(local_scores(load_run(name), delayed)) == {}
+    run = load_run(name)
+    assert falsehoods(local_scores(run, replay_local(run, delayed))) == {}
