@@ -106,7 +106,8 @@ def test_skipped_records_are_one_entry_until_it_is_dismissed(model, findings, se
 
 
 def test_the_entry_leads_to_the_first_record(model, findings):
-    tell(model, "ok", skip(model, offset=9))
+    found = skip(model, offset=9)
+    tell(model, "ok", replace(found, skipped=found.skipped._replace(ranges=(*found.skipped.ranges, SkippedRange(0, 20, 21)))))
     assert [action.subject for action in findings.entries[0].actions if action.action == "record"] == [("orders", 0, 3)]
 
 
@@ -157,6 +158,13 @@ def test_a_resolved_row_survives_restarts_until_the_list_is_cleared(model, findi
     assert later.resolved() == [before._replace(key=later.resolved()[0].key, worst_ms=None)]
     later.clear()
     assert not restart(later).resolved()
+
+
+@pytest.mark.parametrize(("status", "rank"), [("stuck", Rank.ERROR), ("falling-behind", Rank.WARNING)])
+def test_a_stored_row_keeps_its_rank(model, findings, restart, status, rank):
+    tell(model, status)
+    tell(model, "ok")
+    assert [row.rank for row in restart(findings).resolved()] == [rank]
 
 
 def test_a_stored_row_follows_the_language(model, findings, restart, monkeypatch):

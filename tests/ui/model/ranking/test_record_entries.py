@@ -86,3 +86,9 @@ def test_dead_letters_quote_their_latest_finding_or_name_their_writer(model, fin
     write_dead_letters(model, earlier, later)
     assert [entry.rank for entry in findings.entries] == [Rank.WARNING]
     assert described_list(findings) == snapshot
+
+
+def test_an_empty_dead_letter_topic_has_no_entry(model, findings):
+    write_dead_letters(model)
+    model.partition("clicks", 0).leader_replica.high_watermark = 0
+    assert not findings.entries

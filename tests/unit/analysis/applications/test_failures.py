@@ -1,9 +1,14 @@
 """Tests for the fate of a retried record, on a simulated clock."""
 
+from types import SimpleNamespace
+
 import pytest
 
+from kafkalab.analysis.applications.failures import failed_reading
+from kafkalab.analysis.applications.state import Retry
+from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
-from tests.unit.analysis.applications.world import BAD, GOOD
+from tests.unit.analysis.applications.world import BAD, GOOD, Log
 
 
 @pytest.mark.parametrize(("commit_after_ms", "fate"), [(5, "skipped"), (-0.9, "skipped"), (-20, "retried")])
@@ -51,3 +56,36 @@ def test_a_dead_letter_that_is_sent_just_after_the_commit_is_no_skip(world):
     world.run(3)
     (retry,) = application.retries.values()
     assert retry.fate == "passed"
+
+
+def retry_of(world, offset, last_ms):
+    """Note ten attempts that are 100 ms apart."""
+    retry = Retry(world.client_id, "billing", (1, 0.0, 1, 1), 10, last_ms - 900, last_ms, "")
+    world.cluster.applications.by_name["billing.py"].retries[Origin("orders", 0, offset)] = retry
+    return retry
+
+
+@pytest.mark.parametrize(("apart_ms", "fate", "alternatives"), [(200, "innocent", 1), (201, "skipped", 0)])
+def test_records_whose_retries_end_together_are_one_failure(working, apart_ms, fate, alternatives):
+    first = retry_of(working, 1, working.cluster.now_ms - apart_ms)
+    second = retry_of(working, 2, working.cluster.now_ms)
+    working.work(2)
+    assert first.fate == "skipped"
+    assert len(first.alternatives) == alternatives
+    assert second.fate == fate
+
+
+def test_a_write_to_a_topic_for_errors_may_be_the_dead_letter(working):
+    retry = retry_of(working, 1, working.cluster.now_ms)
+    errors = Log(working, "orders-errors", 0)
+    working.run(2, errors.produce, working.process)
+    assert retry.fate == "passed"
+
+
+@pytest.mark.parametrize(("topic", "group", "is_found"), [("orders", "", True), ("orders", "billing", True), ("refunds", "", False)])
+def test_a_dead_letter_belongs_to_the_consumer_of_its_origin(working, topic, group, is_found):
+    applications = working.cluster.applications.by_name
+    writer = applications["billing.py"]
+    letter = SimpleNamespace(origin=Origin(topic, 0, 1), source=None, group=group)
+    expected = (writer, writer.readings["billing", "orders"]) if is_found else None
+    assert failed_reading(applications, writer, letter) == expected

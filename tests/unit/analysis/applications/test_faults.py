@@ -90,3 +90,13 @@ def test_a_new_instance_of_a_spared_application_is_excused(scene):
     row.origin = row.origin._replace(connection=row.connection._replace(id=99, application="shop", instance="10.0.0.7"))
     scene.send(row)
     assert excused(scene) == ["shop"]
+
+
+def test_a_network_fault_excuses_every_application_while_it_lasts(working):
+    assert not working.cluster.excuses("billing.py")
+    working.cluster.take_levels({lv.LinksKey(): lv.LinksLevel(links=())})
+    working.work(30)
+    assert working.cluster.excuses("billing.py")
+    working.cluster.take_levels({lv.LinksKey(): None})
+    working.work(11)
+    assert not working.cluster.excuses("billing.py")
