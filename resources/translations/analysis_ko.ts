@@ -199,6 +199,10 @@
       <translation>랙이 {lag:,}이고 최근 진행이 없습니다. 바쁘거나 멈춰 있을 수 있습니다.</translation>
     </message>
     <message>
+      <source>It has not made progress since it fetched its first records. It may be busy, or stuck.</source>
+      <translation>첫 레코드를 받은 뒤로 진행이 없습니다. 바쁘거나 멈춰 있을 수 있습니다.</translation>
+    </message>
+    <message>
       <source>It read {topic} without joining a group, and has left records unread. It may have finished, or may come back.</source>
       <translation>그룹에 참여하지 않고 {topic}을(를) 읽었으며 읽지 않은 레코드가 남아 있습니다. 작업을 마쳤거나 다시 읽으러 올 수 있습니다.</translation>
     </message>

@@ -109,7 +109,10 @@ def _doubts(application: Application, consumers: Sequence[Consumer]) -> Iterator
     lag = application.known_lag
     present = [consumer for consumer in consumers if consumer.presence.last_ms == application.refreshed_ms]
     if any(wait.is_delayed for consumer in present for wait in consumer.pace.waits()):
-        yield translatable("It has a lag of {lag:,}, and has not made progress lately. It may be busy, or stuck.").format(lag=lag)
+        if lag:
+            yield translatable("It has a lag of {lag:,}, and has not made progress lately. It may be busy, or stuck.").format(lag=lag)
+        else:
+            yield translatable("It has not made progress since it fetched its first records. It may be busy, or stuck.")
     for reading in _readings_with(consumers, Role.UNKNOWN):
         text = translatable("It read {topic} without joining a group, and has left records unread. It may have finished, or may come back.")
         yield text.format(topic=reading.topic)
