@@ -36,7 +36,8 @@ def count(model, kind, *entries, topic="orders", limits=()):
 @pytest.mark.parametrize("kind", CAUSES)
 def test_each_count_is_one_entry_with_its_cause(model, findings, kind, is_idempotent, snapshot):
     count(model, kind, entry_of(kind, is_idempotent=is_idempotent))
-    assert [entry.rank for entry in findings.entries] == [Rank.ERROR if kind == "lost" else Rank.WARNING]
+    expected = Rank.ERROR if kind == "lost" else Rank.WARNING
+    assert [entry.rank for entry in findings.entries] == [expected]
     assert described_list(findings) == snapshot
 
 
