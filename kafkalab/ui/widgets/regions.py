@@ -39,13 +39,6 @@ class HitRegion:
     action: NoticeAction | None = None
     is_enabled: bool = True
 
-    @classmethod
-    def of_action(cls, rect: QRectF, action: NoticeAction, refusal: str) -> HitRegion:
-        """Create a clickable region for a link or button. If ``refusal`` is not empty, the region is disabled and ``refusal`` is shown as
-        the tooltip.
-        """
-        return cls(rect, action.link, Shape.TEXT, action.label, lambda: refusal, action, is_enabled=not refusal)
-
 
 class HitRegions:
     """The areas of a view that respond to the mouse."""

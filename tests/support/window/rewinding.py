@@ -24,7 +24,7 @@ from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.shell.parts.stage import CLUSTER
 from kafkalab.ui.shell.services.requests import REQUESTS
 from kafkalab.ui.widgets.painted_view import PaintedView
-from tests.support.window.pictures import flow_of, map_of
+from tests.support.window.pictures import flow_of
 from tests.support.window.telemetry_samples import SampleCluster
 
 LAYOUT_ROUNDS = 8
@@ -96,8 +96,6 @@ class RewindJudge:
     def __post_init__(self) -> None:
         # The replay bar replaces the address when rewound. Keep the address instead, so that it is compared too.
         self.window.past_bar.setVisible = self.window.top_bar.set_replaying = lambda _: None
-        # Commands are grayed out while the UI shows a past state, and the map paints its own command buttons.
-        map_of(self.window).why_no_commands = str
         # Flow offers its edit mode only live.
         edit = flow_of(self.window).topic_page.edit
         edit.hide()

@@ -9,8 +9,6 @@ import pytest
 from PySide6.QtGui import QColor, QPalette
 
 from kafkalab.ui.main_window import MainWindow
-from kafkalab.ui.model.core.links import Link
-from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.widgets.basic import LinkLabel
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
@@ -33,9 +31,3 @@ def test_a_disabled_link_is_grey(window: MainWindow) -> None:
     link.ensurePolished()
     assert link.palette().color(QPalette.ColorGroup.Active, QPalette.ColorRole.ButtonText) == QColor(theme.accent)
     assert link.palette().color(QPalette.ColorGroup.Disabled, QPalette.ColorRole.ButtonText) == QColor(theme.off)
-
-
-def test_the_map_rejects_demo_traffic_while_rewound(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(type(window.gateway), "workload_running", property(lambda _: True))
-    window.context.take_notice_action(NoticeAction("Start demo traffic", "start_workload", Link.cluster()))
-    assert "view an earlier time" in window.stage.banner.text()

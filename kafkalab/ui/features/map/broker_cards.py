@@ -57,7 +57,7 @@ def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter, ensemble: 
 
 def hidden_topics_label(card: CardPlace) -> tuple[str, QRectF]:
     """Return the text and bounds of the label that is shown when some topics do not fit in a broker's box."""
-    words = trn("and {n} more topic", "and {n} more topics", card.hidden_topics)
+    words = trn("and {n} more topic", "and {n} more topics", len(card.hidden_topics))
     width = text_width(words, ui_font(tokens.FONT_SECONDARY_PX)) + 1
     return words, line_rect(card.rect.left() + CARD_PADDING, card.rect.bottom() - 14, width, 16)
 
@@ -133,8 +133,8 @@ def _draw_row(painter: QPainter, card: CardPlace, row: RowPlace, chips: ChipPain
     left = card.rect.left() + CARD_PADDING
     if row.mode is not RowMode.CHIPS:
         left -= 4
-    name_width = row.chips[0][1].left() - left - 4 if row.chips else card.rect.right() - CARD_PADDING - left
-    name_height = row.chips[0][1].height() if row.chips and row.mode is not RowMode.SQUARES else row.height
+    name_width = row.chips[0][1].left() - left - 4
+    name_height = row.chips[0][1].height() if row.mode is not RowMode.SQUARES else row.height
     name_rect = QRectF(left, row.top, name_width, name_height)
     draw_name_among(painter, name_rect, row.topic.name, _topic_names(card), ui_font(tokens.FONT_SECONDARY_PX), chips.theme.muted)
     if row.mode is RowMode.SQUARES:

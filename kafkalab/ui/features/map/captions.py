@@ -33,9 +33,7 @@ _TAGS: Final = {
 
 
 def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None:
-    """Draw each row's label above the left end of the row. Each label's background is cleared first, because the labels are painted again
-    whenever the connection lines are redrawn.
-    """
+    """Draw each row's label above the left end of the row. It covers the lines behind it."""
     font = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
     kinds = " · ".join(dict.fromkeys(tr("ZooKeeper") if hexagon.node.is_zookeeper else tr("Controllers") for hexagon in layout.hexes))
     rows = [(kinds, hexagon.centre.y() - hexagon.radius) for hexagon in layout.hexes[:1]]

@@ -2,26 +2,40 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFont, QPainter
 
 from kafkalab.ui.features.map.layout import CARD_PADDING, CLIENT, ClientPlace, StageLayout
 from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Client
-from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
-from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_among
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painting import CENTRE, draw_text, line_rect, metrics, pen, rounded, text_width
-from kafkalab.ui.widgets.regions import HitRegion, Shape
 
 _GLYPHS = {"producer": "▸ ", "group": "◂ ", "consumer": "◂ "}
 
 
-def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, theme: Theme) -> None:
+def draw_clients(painter: QPainter, layout: StageLayout, model: ClusterModel, theme: Theme) -> None:
+    for place in layout.clients:
+        _draw_client(painter, place, layout, theme)
+    if layout.more_clients:
+        rounded(painter, layout.more_rect, tokens.RADIUS_CARD, None, pen(theme.line, tokens.STROKE_CARD, (4.0, 3.0)))
+        draw_text(painter, layout.more_rect, more_clients_label(layout), ui_font(), theme.accent, CENTRE)
+    elif model.brokers and not layout.clients:
+        words = tr("Clients appear here when they connect.")
+        if not model.can("see_clients"):
+            words = tr("Clients are not shown for attached clusters.")
+        draw_text(painter, layout.client_zone, words, ui_font(), theme.muted, CENTRE)
+
+
+def more_clients_label(layout: StageLayout) -> str:
+    return trn("and {n} more client", "and {n} more clients", layout.more_clients)
+
+
+def _draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, theme: Theme) -> None:
     """Draw the name of a client or group, followed by as many details as fit in its box."""
     rect, client = place.rect, place.client
     rounded(painter, rect, tokens.RADIUS_CARD, theme.panel, pen(theme.line, tokens.STROKE_CARD))
@@ -49,32 +63,14 @@ def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, them
     draw_text(painter, line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner), facts, font, facts_tone)
 
 
+def _bare_name(client: Client) -> str:
+    return client.connector or client.group_id or client.name or client.title
+
+
 def _fit_title(client: Client, layout: StageLayout, font: QFont, width: float) -> str:
-    """Shorten a client's title to fit its box in the diagram. For a group, drop the member count first, and truncate the name only if that
-    is not enough.
-    """
+    """Shorten a client's title to fit its box in the diagram. The number of members or instances is dropped first."""
     glyph = _GLYPHS.get(client.kind, "")
     if text_width(glyph + client.title, font) <= width:
         return glyph + client.title
-    others = (other.connector or other.group_id or other.title for other in layout.all_clients)
-    return glyph + fit_among(client.connector or client.group_id or client.title, others, metrics(font), width - text_width(glyph, font))
-
-
-def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> HitRegion:
-    """Show the number of hidden clients in place of the last client's box. Clicking it opens the client table."""
-    rounded(painter, layout.more_rect, tokens.RADIUS_CARD, None, pen(theme.line, tokens.STROKE_CARD, (4.0, 3.0)))
-    action = NoticeAction(trn("and {n} more client", "and {n} more clients", layout.more_clients), "clients", Link.cluster())
-    draw_text(painter, layout.more_rect, action.label, ui_font(), theme.accent, CENTRE)
-    return HitRegion(layout.more_rect, action.link, Shape.CARD, action.label, lambda: tr("Click to see all connections."), action)
-
-
-def draw_no_clients(painter: QPainter, zone: QRectF, theme: Theme, refusal: str) -> HitRegion:
-    """Draw the empty-state text and a button that starts demo traffic."""
-    sentence = QRectF(zone.left(), zone.top() + 4, zone.width(), 20)
-    draw_text(painter, sentence, tr("Clients appear here when they connect."), ui_font(), theme.muted, CENTRE)
-    action = NoticeAction(tr("Start demo traffic"), "start_workload", Link.cluster())
-    width = text_width(action.label, ui_font()) + 28
-    button = QRectF(round(zone.center().x() - width / 2), sentence.bottom() + 6, round(width), tokens.BUTTON_HEIGHT)
-    rounded(painter, button, tokens.RADIUS_FIELD, theme.raised, pen(theme.line))
-    draw_text(painter, button, action.label, ui_font(), theme.off if refusal else theme.text, CENTRE)
-    return HitRegion.of_action(button, action, refusal)
+    others = map(_bare_name, layout.all_clients)
+    return glyph + fit_among(_bare_name(client), others, metrics(font), width - text_width(glyph, font))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import Final
 
-from PySide6.QtCore import QPointF, QRect, QRectF
+from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QPainter, QPen
 
 from kafkalab.ui.features.map.layout import HexPlace, StageLayout
@@ -47,14 +47,14 @@ def draw_quorum_lines(painter: QPainter, layout: StageLayout, leader_id: int, th
         painter.drawLine(QPointF(card_x, layout.bus_y), QPointF(card_x, first_row - 1))
 
 
-def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme, layout: StageLayout, former_role: str = "") -> None:
-    """Draw a controller's hexagon, with its id and high watermark inside and its role below. ``former_role`` is the previous role text,
-    which is erased.
-    """
+def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme, layout: StageLayout) -> None:
+    """Draw a controller's hexagon, with its id and high watermark inside and its role below."""
     node, centre, radius, stage_width = place.node, place.centre, place.radius, layout.size[0]
     member = model.quorum.members.get(node.node_id)
     is_leader = node.node_id == model.quorum.leader_id
-    _draw_body(painter, place, model, theme)
+    painter.setBrush(colour(theme.bg if node.is_down else theme.raised))
+    painter.setPen(outline_of(node, theme, is_leader=is_leader))
+    painter.drawPolygon(hexagon(centre, radius))
     id_font = ui_font(tokens.FONT_NAME_PX, semibold=True)
     id_rect = line_rect(centre.x() - 30, centre.y() + (0.0 if member is None else -4.5), 60)
     draw_text(painter, id_rect, str(node.node_id), id_font, theme.muted if node.is_down else theme.text, CENTRE)
@@ -63,10 +63,6 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
 
     below = QRectF(centre.x() - 95, centre.y() + radius + 2, 190, 20)
     small = ui_font(tokens.FONT_SECONDARY_PX)
-    # Erase only the area that the text needs. When the row is crowded, as it is during a migration, erasing the full width would clip the
-    # neighboring node's label.
-    spare = max(below.width() - max(layout.hex_spacing, text_width(former_role, small) + 8), 0.0) / 2
-    painter.fillRect(below.adjusted(spare, 0, -spare, 0), colour(theme.bg))
     if node.is_down or node.state is NodeState.PAUSED or member is None:
         sign = NODE_SIGNS[node.state]
         draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)
@@ -79,34 +75,6 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
     half = text_width(words, small) / 2 + 4
     below.moveCenter(QPointF(min(max(centre.x(), half), max(stage_width - half, half)), below.center().y()))
     draw_text(painter, below, words, small, theme.tone(tone), CENTRE)
-
-
-def hexagon_values(place: HexPlace, model: ClusterModel) -> tuple[int, str]:
-    """Return the values shown for a controller: its high watermark, and the text for its role and lag."""
-    member = model.quorum.members.get(place.node.node_id)
-    return (-1, "") if member is None else (member.high_watermark, _role_text(model, member)[0])
-
-
-def high_watermark_area(place: HexPlace) -> QRect:
-    """The area of the high watermark text, below the node id."""
-    return line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 10).toAlignedRect()
-
-
-def redraw_high_watermark(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
-    """Redraw only the high watermark text."""
-    area = high_watermark_area(place)
-    painter.setClipRect(area)
-    painter.fillRect(area, colour(theme.bg))
-    _draw_body(painter, place, model, theme)
-    _draw_high_watermark(painter, place, model.quorum.members[place.node.node_id], theme)
-    painter.setClipping(False)
-
-
-def _draw_body(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
-    node = place.node
-    painter.setBrush(colour(theme.bg if node.is_down else theme.raised))
-    painter.setPen(outline_of(node, theme, is_leader=node.node_id == model.quorum.leader_id))
-    painter.drawPolygon(hexagon(place.centre, place.radius))
 
 
 def outline_of(node: Node, theme: Theme, *, is_leader: bool) -> QPen:

@@ -6,13 +6,15 @@ then as plain squares, and finally only as counts.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import IntEnum
 from math import ceil, inf
-from typing import Final
+from typing import Final, NamedTuple
 
 from PySide6.QtCore import QPointF, QRectF, QSizeF
+from PySide6.QtGui import QRegion
 
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Client, Node, Partition, Topic
@@ -26,7 +28,6 @@ CARD_GAP_MIDDLE: Final = 22.0
 CARD_GAP_MIN: Final = 14.0
 CARD_PADDING: Final = 14.0
 CARD_HEAD: Final = 59.0
-CARD_FOOT: Final = 20.0
 CARD_LABEL: Final = 70.0
 CARD_LABEL_MAX: Final = 190.0
 LABEL_LETTER: Final = 7.2
@@ -41,9 +42,6 @@ SMALL_CHIP_GAP: Final = 2.0
 SQUARE: Final = 8.0
 SQUARE_GAP: Final = 3.0
 COUNTS_HEIGHT: Final = 16.0
-ROW_GAP: Final = 18.0
-ROW_GAP_TIGHT: Final = 8.0
-ROW_GAP_TIGHTEST: Final = 5.0
 HEX_RADIUS: Final = 34.5
 HEX_RADIUS_SMALL: Final = 24.0
 HEX_SPACING: Final = 245.0
@@ -76,6 +74,35 @@ class RowMode(IntEnum):
     COUNTS = 3
 
 
+class _Columns(NamedTuple):
+    """How the brokers' boxes share the width."""
+
+    count: int
+    width: float
+    gap: float
+    chips_per_line: int
+
+
+class _Density(NamedTuple):
+    """The most detailed mode of a box's rows, and the space above, between and below them."""
+
+    mode: RowMode
+    head: float
+    gap: float
+    foot: float
+
+
+_DENSITIES: Final = (
+    _Density(RowMode.CHIPS, head=CARD_HEAD, gap=18.0, foot=20.0),
+    _Density(RowMode.CHIPS, head=CARD_HEAD, gap=8.0, foot=12.0),
+    _Density(RowMode.SMALL, head=CARD_HEAD_TIGHT, gap=8.0, foot=12.0),
+    _Density(RowMode.SMALL, head=CARD_HEAD_TIGHT, gap=5.0, foot=8.0),
+    _Density(RowMode.SQUARES, head=CARD_HEAD_TIGHT, gap=5.0, foot=8.0),
+    _Density(RowMode.COUNTS, head=CARD_HEAD_TIGHT, gap=2.0, foot=8.0),
+)
+_LINES_MAX: Final = {RowMode.CHIPS: 2, RowMode.SMALL: 2, RowMode.SQUARES: 4}
+
+
 @dataclass(slots=True)
 class RowPlace:
     """The layout of a topic's row within the box that represents a broker."""
@@ -95,7 +122,7 @@ class CardPlace:
     node: Node
     rect: QRectF
     rows: list[RowPlace] = field(default_factory=list)
-    hidden_topics: int = 0
+    hidden_topics: list[Topic] = field(default_factory=list)
 
 
 @dataclass(slots=True)
@@ -137,6 +164,10 @@ class StageLayout:
     client_zone: QRectF = field(default_factory=QRectF)
 
 
+def region_of(cards: Sequence[CardPlace]) -> QRegion:
+    return sum((QRegion(card.rect.toRect()) for card in cards), QRegion())
+
+
 def shown_clients(model: ClusterModel, connectors: Mapping[str, ConnectorSign]) -> list[Client]:
     """Return the clients to display: first producers, then groups, then all other clients. Each category is sorted by name. A Kafka Connect
     connector is included even if it has no connections.
@@ -151,15 +182,14 @@ def shown_clients(model: ClusterModel, connectors: Mapping[str, ConnectorSign]) 
 
 def natural_size(model: ClusterModel) -> QSizeF:
     """Return the size in which the map shows everything at its most detailed. In a larger view, the map is magnified."""
-    brokers, topics = model.brokers, model.sorted_topics
-    _, card_width, card_gap, chips_per_line = _card_columns(topics, len(brokers), inf)
+    columns = _card_columns(model.sorted_topics, len(model.brokers), inf)
     rows = (
-        len(brokers) * (card_width + card_gap),
+        columns.count * (columns.width + columns.gap),
         (len(model.zookeepers) + len(model.controllers)) * CLIENT_WIDTH_MIN,
         len(model.clients) * (CLIENT_WIDTH_MIN + CLIENT_GAP_MIN),
         NATURAL_WIDTH_MIN,
     )
-    cards = _card_height(topics, brokers, model, RowMode.CHIPS, ROW_GAP, chips_per_line, card_width)
+    cards = _fit_rows(model.sorted_topics, columns, inf).height
     sessions = SESSIONS_HEIGHT if model.has_ensemble else 0.0
     return QSizeF(max(rows) + 2 * MARGIN, HEAD_HEIGHT + sessions + cards + LINKS_HEIGHT_MIN + CLIENT[1] + FOOT_HEIGHT)
 
@@ -172,8 +202,8 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     sessions = SESSIONS_HEIGHT if model.has_ensemble else 0.0
     topics = model.sorted_topics
 
-    per_row, card_width, card_gap, chips_per_line = _card_columns(topics, len(brokers), width)
-    rows = ceil(len(brokers) / per_row) if brokers else 0
+    columns = _card_columns(topics, len(brokers), width)
+    rows = ceil(len(brokers) / columns.count)
 
     foot = FOOT_HEIGHT
     cards_min = rows * (CARD_HEAD_TIGHT + 2 * COUNTS_HEIGHT + 8.0) + max(rows - 1, 0) * CARD_GAP_MIN
@@ -183,7 +213,7 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     # If the view is not tall enough, first reduce the space for the connection lines, then the footer, then the header.
     head = HEAD_HEIGHT
     wanted_links = LINKS_HEIGHT
-    natural = _card_height(topics, brokers, model, RowMode.CHIPS, ROW_GAP, chips_per_line, card_width)
+    natural = _fit_rows(topics, columns, inf).height
     spare = height - sessions - head - clients_height - foot - wanted_links - rows * natural - max(rows - 1, 0) * CARD_GAP_MIN
     top = 0.0
     if spare >= 0:
@@ -209,9 +239,8 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     _place_hexes(layout, controllers, width, top + 20.0 + radius + (1.0 if radius == HEX_RADIUS else -1.0), radius)
     layout.bus_y = top + head - 12.0
     head += sessions
-    cards_bottom = _place_cards(layout, model, topics, brokers, per_row, card_width, card_gap, chips_per_line, top + head, card_room)
-    if not brokers:
-        cards_bottom = top + head
+    _place_cards(layout, brokers, _fit_rows(topics, columns, card_room), columns, top + head)
+    cards_bottom = layout.cards[-1].rect.bottom() if brokers else top + head
     clients_top = min(cards_bottom + wanted_links, height - foot - clients_height)
     layout.links = QRectF(0, cards_bottom, width, max(clients_top - cards_bottom, 0))
     _place_clients(layout, clients, width, clients_top, clients_height)
@@ -221,10 +250,8 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     return layout
 
 
-def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[int, float, float, int]:
-    """Return (brokers per row, broker box width, spacing between boxes, replica badges per line). If space allows, the boxes are made wide
-    enough for the topic with the most partitions.
-    """
+def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> _Columns:
+    """If space allows, the boxes are made wide enough for the topic with the most partitions."""
     count = max(brokers, 1)
     room = width - 2 * MARGIN
     widest = max((len(topic.partitions) for topic in topics if not topic.internal), default=3)
@@ -233,7 +260,7 @@ def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[
         if count * needed + (count - 1) * CARD_GAP_MIDDLE <= room:
             gap = min((room - count * needed) / max(count - 1, 1), CARD_GAP)
             for_names = max((_label_excess(topic) for topic in topics if not topic.internal), default=0.0)
-            return count, max(min(needed + for_names, (room - (count - 1) * gap) / count), CARD_WIDTH), gap, chips
+            return _Columns(count, max(min(needed + for_names, (room - (count - 1) * gap) / count), CARD_WIDTH), gap, chips)
     per_row = count
     while per_row > 1 and per_row * CARD_WIDTH_MIN + (per_row - 1) * CARD_GAP_MIN > room:
         # Adding a row does not always reduce the number of brokers per row. For example, 9 brokers need 3 columns with either 3 or 4 rows.
@@ -241,7 +268,7 @@ def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[
     gap = CARD_GAP_MIN if per_row * CARD_WIDTH + (per_row - 1) * CARD_GAP > room else CARD_GAP
     card = min((room - (per_row - 1) * gap) / per_row, CARD_WIDTH)
     chips = max(int((card - CARD_LABEL - CARD_PADDING - 10.0 + CHIP_GAP) // (CHIP[0] + CHIP_GAP)), 1)
-    return per_row, card, gap, chips
+    return _Columns(per_row, card, gap, chips)
 
 
 def _label_excess(topic: Topic) -> float:
@@ -258,138 +285,86 @@ def _cell(mode: RowMode) -> tuple[float, float, float]:
     return SQUARE, SQUARE, SQUARE_GAP
 
 
-def _per_line(mode: RowMode, chips_per_line: int, card_width: float) -> int:
+def _per_line(mode: RowMode, columns: _Columns) -> int:
     if mode is RowMode.CHIPS:
-        return chips_per_line
+        return columns.chips_per_line
     width, _, gap = _cell(mode)
-    room = card_width - CARD_LABEL_TIGHT - CARD_PADDING_TIGHT
+    room = columns.width - CARD_LABEL_TIGHT - CARD_PADDING_TIGHT
     return max(int((room + gap) // (width + gap)), 1)
 
 
-def _mode_for(topic: Topic, count: int, least: RowMode, chips_per_line: int, card_width: float) -> RowMode:
-    """Choose the most detailed display mode in which a topic's replicas fit on a few lines. The result is never more detailed than
-    ``least``.
-    """
-    if topic.internal or least is RowMode.COUNTS:
-        return RowMode.COUNTS
-    lines_max = {RowMode.CHIPS: 2, RowMode.SMALL: 2, RowMode.SQUARES: 4}
-    for mode in (RowMode.CHIPS, RowMode.SMALL, RowMode.SQUARES):
-        if mode >= least and ceil(count / _per_line(mode, chips_per_line, card_width)) <= lines_max[mode]:
-            return mode
-    return RowMode.COUNTS
+def _size_row(topic: Topic, count: int, least: RowMode, columns: _Columns, top: float) -> RowPlace:
+    """Choose the most detailed mode, up to ``least``, in which ``count`` replicas fit on a few lines."""
+    for mode, lines_max in _LINES_MAX.items():
+        lines = max(ceil(count / _per_line(mode, columns)), 1)
+        if mode >= least and lines <= lines_max and not topic.internal:
+            _, height, gap = _cell(mode)
+            return RowPlace(topic, mode, top, max(lines * (height + gap) - gap, COUNTS_HEIGHT))
+    return RowPlace(topic, RowMode.COUNTS, top, COUNTS_HEIGHT)
 
 
-def _row_height(mode: RowMode, count: int, chips_per_line: int, card_width: float) -> float:
-    if mode is RowMode.COUNTS:
-        return COUNTS_HEIGHT
-    _, height, gap = _cell(mode)
-    lines = max(ceil(count / _per_line(mode, chips_per_line, card_width)), 1)
-    return max(lines * height + (lines - 1) * gap, COUNTS_HEIGHT)
-
-
-def _hosted_max(topic: Topic, brokers: Sequence[Node]) -> int:
-    counts = {node.node_id: 0 for node in brokers}
-    for partition in topic.partitions.values():
-        for node_id in partition.replica_ids:
-            if node_id in counts:
-                counts[node_id] += 1
+def _hosted_max(topic: Topic) -> int:
+    counts = Counter(node_id for partition in topic.partitions.values() for node_id in partition.replica_ids)
     return max(counts.values(), default=0)
 
 
-def _rows_height(heights: Sequence[float], gap: float) -> float:
-    return sum(heights) + max(len(heights) - 1, 0) * gap
+class _Template(NamedTuple):
+    """The rows of a box whose top is at 0. All boxes share them, so that a topic's replicas line up."""
+
+    rows: list[RowPlace]
+    hidden_topics: Sequence[Topic]
+    height: float
 
 
-def _card_height(
-    topics: Sequence[Topic], brokers: Sequence[Node], model: ClusterModel, least: RowMode, gap: float, chips_per_line: int, width: float
-) -> float:
-    heights = []
-    for topic in topics:
-        count = _hosted_max(topic, brokers)
-        heights.append(_row_height(_mode_for(topic, count, least, chips_per_line, width), count, chips_per_line, width))
-    if not heights:
-        heights = [CHIP[1]]
-    return CARD_HEAD + _rows_height(heights, gap) + CARD_FOOT
-
-
-def _place_cards(
-    layout: StageLayout,
-    model: ClusterModel,
-    topics: Sequence[Topic],
-    brokers: Sequence[Node],
-    per_row: int,
-    card_width: float,
-    card_gap: float,
-    chips_per_line: int,
-    top: float,
-    room: float,
-) -> float:
-    """Choose the most spacious row layout that fits, then position the boxes. Returns the y coordinate of the lowest box's bottom edge."""
-    counts = {topic.name: _hosted_max(topic, brokers) for topic in topics}
-    shown = list(topics)
-    least, head, gap, foot = RowMode.CHIPS, CARD_HEAD, ROW_GAP, CARD_FOOT
-    steps = (
-        (RowMode.CHIPS, CARD_HEAD, ROW_GAP, CARD_FOOT),
-        (RowMode.CHIPS, CARD_HEAD, ROW_GAP_TIGHT, 12.0),
-        (RowMode.SMALL, CARD_HEAD_TIGHT, ROW_GAP_TIGHT, 12.0),
-        (RowMode.SMALL, CARD_HEAD_TIGHT, ROW_GAP_TIGHTEST, 8.0),
-        (RowMode.SQUARES, CARD_HEAD_TIGHT, ROW_GAP_TIGHTEST, 8.0),
-        (RowMode.COUNTS, CARD_HEAD_TIGHT, 2.0, 8.0),
-    )
-    heights: list[float] = []
-    for least, head, gap, foot in steps:
-        heights = [
-            _row_height(
-                _mode_for(topic, counts[topic.name], least, chips_per_line, card_width), counts[topic.name], chips_per_line, card_width
-            )
-            for topic in shown
-        ]
-        if head + _rows_height(heights, gap) + foot <= room + 0.5:
+def _fit_rows(topics: Sequence[Topic], columns: _Columns, room: float) -> _Template:
+    """Choose the most spacious rows that fit. If none do, leave out the last topics."""
+    counts = [_hosted_max(topic) for topic in topics]
+    for density in _DENSITIES:
+        rows = []
+        top = density.head
+        for topic, count in zip(topics, counts, strict=True):
+            rows.append(_size_row(topic, count, density.mode, columns, top))
+            top += rows[-1].height + density.gap
+        height = (top - density.gap if rows else top + CHIP[1]) + density.foot
+        if height <= room + 0.5:
             break
-    hidden = 0
-    while len(shown) > 1 and head + _rows_height(heights, gap) + foot + (COUNTS_HEIGHT if hidden else 0) > room + 0.5:
-        shown.pop()
-        heights.pop()
-        hidden += 1
-    content = _rows_height(heights, gap) if heights else CHIP[1]
-    height = head + content + foot + (COUNTS_HEIGHT if hidden else 0.0)
+    while len(rows) > 1 and height > room + 0.5:
+        height = rows.pop().top - density.gap + COUNTS_HEIGHT + density.foot
+    return _Template(rows, topics[len(rows) :], height)
 
-    label = CARD_LABEL + max((_label_excess(topic) for topic in shown if not topic.internal), default=0.0) + CARD_PADDING
-    bottom = top
+
+def _place_cards(layout: StageLayout, brokers: Sequence[Node], template: _Template, columns: _Columns, top: float) -> None:
+    """Position the boxes. Each lists only the topics that its broker holds."""
+    label = CARD_LABEL + max((_label_excess(row.topic) for row in template.rows if not row.topic.internal), default=0.0) + CARD_PADDING
+    pitch = columns.width + columns.gap
     for index, node in enumerate(brokers):
-        row, column = divmod(index, per_row)
-        in_row = min(per_row, len(brokers) - row * per_row)
-        left = (layout.size[0] - in_row * card_width - (in_row - 1) * card_gap) / 2
-        rect = QRectF(
-            round(left + column * (card_width + card_gap)), round(top + row * (height + CARD_GAP_MIN)), round(card_width), round(height)
-        )
-        card = CardPlace(node, rect, hidden_topics=hidden)
-        y = rect.top() + head
-        for topic, row_height in zip(shown, heights, strict=True):
-            mode = _mode_for(topic, counts[topic.name], least, chips_per_line, card_width)
-            card.rows.append(_place_row(topic, node, mode, rect, y, row_height, chips_per_line, label))
-            y += row_height + gap
+        line, column = divmod(index, columns.count)
+        in_line = min(columns.count, len(brokers) - line * columns.count)
+        x = (layout.size[0] - in_line * pitch + columns.gap) / 2 + column * pitch
+        y = top + line * (template.height + CARD_GAP_MIN)
+        card = CardPlace(node, QRectF(round(x), round(y), round(columns.width), round(template.height)))
+        card.rows = [_place_row(row, card, columns, label) for row in template.rows if _holds(node, row.topic)]
+        card.hidden_topics = [topic for topic in template.hidden_topics if _holds(node, topic)]
         layout.cards.append(card)
-        bottom = max(bottom, rect.bottom())
-    return bottom
 
 
-def _place_row(
-    topic: Topic, node: Node, mode: RowMode, rect: QRectF, y: float, height: float, chips_per_line: int, label: float
-) -> RowPlace:
+def _holds(node: Node, topic: Topic) -> bool:
+    return any(node.node_id in partition.replicas for partition in topic.partitions.values())
+
+
+def _place_row(row: RowPlace, card: CardPlace, columns: _Columns, label: float) -> RowPlace:
     """Place a topic's replicas. They start ``label`` pixels into the card in every row, or further left if they need the room."""
-    hosted = [partition for partition in topic.sorted_partitions if node.node_id in partition.replicas]
-    place = RowPlace(topic, mode, y, height, partitions=hosted)
-    if mode is RowMode.COUNTS:
+    hosted = [partition for partition in row.topic.sorted_partitions if card.node.node_id in partition.replicas]
+    place = replace(row, top=card.rect.top() + row.top, chips=[], partitions=hosted)
+    if row.mode is RowMode.COUNTS:
         return place
-    width, cell_height, gap = _cell(mode)
-    per_line = _per_line(mode, chips_per_line, rect.width())
-    free = rect.width() - CARD_PADDING_TIGHT - (min(len(hosted), per_line) * (width + gap) - gap)
-    left = rect.left() + int(max(min(label, free), CARD_LABEL_TIGHT))
+    width, height, gap = _cell(row.mode)
+    per_line = _per_line(row.mode, columns)
+    free = card.rect.width() - CARD_PADDING_TIGHT - (min(len(hosted), per_line) * (width + gap) - gap)
+    left = card.rect.left() + int(max(min(label, free), CARD_LABEL_TIGHT))
     for index, partition in enumerate(hosted):
         line, column = divmod(index, per_line)
-        chip = QRectF(left + column * (width + gap), y + line * (cell_height + gap), width, cell_height)
-        place.chips.append((partition, chip))
+        place.chips.append((partition, QRectF(left + column * (width + gap), place.top + line * (height + gap), width, height)))
     return place
 
 

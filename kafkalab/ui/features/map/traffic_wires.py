@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
-from itertools import pairwise
-from math import copysign, floor, log10
+from math import copysign
 from typing import Final, NamedTuple
 
-from PySide6.QtCore import QRectF
-from PySide6.QtGui import QPainter, QRegion
+from PySide6.QtGui import QRegion
 
-from kafkalab.ui.features.map.layout import CARD_GAP_MIN, ClientPlace, StageLayout
-from kafkalab.ui.features.map.wires import DOT_PX, DOT_SPACING_PX, Course, Cover, Wire, curve, draw_wire, straight, wire_width
+from kafkalab.ui.features.map.layout import CARD_GAP_MIN, ClientPlace, StageLayout, region_of
+from kafkalab.ui.features.map.wires import DOT_PX, DOT_SPACING_PX, Course, Wire, curve, straight
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Client, ClientLink
 from kafkalab.ui.model.core.faults import CLIENTS
 from kafkalab.ui.model.core.links import Link
-from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.painting import colour
 
 EMPTY_FETCHES_MAX: Final = 100.0
 """Replication traffic up to this many bytes per second counts as idle. The rate never drops to zero, because followers send Fetch requests
@@ -48,50 +43,29 @@ class TrafficWires:
 
     def __init__(self) -> None:
         self.wires: list[Wire] = []
-        self.top_speed = 0.0
-        """The speed of the fastest animated traffic dots, in pixels per second."""
         self.dot_region = QRegion()
         """The region in which the traffic dots move. Each animation frame repaints only this region."""
         self.pointed: Link | None = None
         """The hovered or selected item."""
-        self._flows: list[object] = []
-        self._covers: list[Cover] = []
 
     def lay(self, layout: StageLayout, model: ClusterModel) -> None:
         """Lay out all connection lines. If a line has not moved, the animated dots on that line keep their positions."""
-        known = {(wire.kind, wire.course): wire for wire in self.wires}
+        phases = {wire.course: wire.phase for wire in self.wires}
         self.wires = [*peer_wires(layout, model), *client_wires(layout, model, self.pointed)]
-        rects = [*(card.rect for card in layout.cards), *(place.rect for place in layout.clients), layout.more_rect]
-        covers = [(rect.left(), rect.top(), rect.right(), rect.bottom()) for rect in rects if not rect.isEmpty()]
-        for at, wire in enumerate(self.wires):
-            before = known.get((wire.kind, wire.course))
-            if before is not None and covers == self._covers:
-                wire.phase, wire.points = before.phase, before.points
-            else:
-                wire.phase = (at * 29.0) % DOT_SPACING_PX
-                wire.sample(covers)
-        self._covers = covers
-        self._flows = _quantized_flows(layout, model, self.pointed)
-        self.top_speed = max((wire.speed for wire in self.wires), default=0.0)
-        self.dot_region = _dot_region(tuple(wire.course for wire in self.wires if wire.moves), tuple(covers))
-
-    def are_current(self, layout: StageLayout, model: ClusterModel) -> bool:
-        """Whether the connection lines are still up to date. This is true if the traffic has not changed visibly since the last layout."""
-        return _quantized_flows(layout, model, self.pointed) == self._flows
-
-    def looks(self) -> list[tuple[object, ...]]:
-        """Return the values that determine how the connection lines are drawn, excluding the moving dots that represent traffic."""
-        return [(wire.kind, wire.course, wire_width(wire.rate), wire.rate > 0) for wire in self.wires]
+        self.dot_region = QRegion()
+        for at, wire in enumerate(self.moving):
+            wire.phase = phases.get(wire.course, (at * 29.0) % DOT_SPACING_PX)
+            self.dot_region += wire.course.path().controlPointRect().adjusted(-DOT_PX, -DOT_PX, DOT_PX, DOT_PX).toAlignedRect()
+        self.dot_region -= region_of(layout.cards)
 
     @property
-    def moves(self) -> bool:
-        """Whether any connection line is currently showing animated traffic."""
-        return self.top_speed > 0
+    def moving(self) -> list[Wire]:
+        return [wire for wire in self.wires if wire.moves]
 
     def advance(self, span_s: float) -> None:
         """Advance the animated traffic dots by ``span_s`` seconds."""
         for wire in self.wires:
-            wire.advance(span_s)
+            wire.phase = (wire.phase + wire.speed * span_s) % DOT_SPACING_PX
 
 
 def is_crowded(layout: StageLayout) -> bool:
@@ -108,25 +82,6 @@ def _shown_links(layout: StageLayout, pointed: Link | None) -> list[tuple[Client
         for node_id, link in sorted(place.client.links.items())
         if node_id in brokers and (not is_crowded(layout) or pointed in (place.link, brokers[node_id]))
     ]
-
-
-def _quantized_flows(layout: StageLayout, model: ClusterModel, pointed: Link | None) -> list[object]:
-    brokers = {card.node.node_id for card in layout.cards}
-    flows: list[object] = [(pair, _quantize_rate(peer.rate)) for pair, peer in model.peer_links.items() if pair[0] in brokers]
-    return flows + [
-        (place.client.key, node_id, link.broken, link.connections, _quantize_rate(link.produce_rate), _quantize_rate(link.fetch_rate))
-        for place, node_id, link in _shown_links(layout, pointed)
-    ]
-
-
-def _quantize_rate(rate: float) -> int | None:
-    """Quantize a traffic rate on a logarithmic scale, with four steps per power of ten. A connection line changes its width only when the
-    rate reaches a different step.
-    """
-    return floor(4 * log10(rate)) if rate > 0 else None
-
-
-# --- courses -----------------------------------------------------------------------------------------
 
 
 def client_wires(layout: StageLayout, model: ClusterModel, pointed: Link | None = None) -> list[Wire]:
@@ -208,59 +163,3 @@ def _detour(start: float, end: float, y: float, depth: float) -> Course:
     # Scale by 4/3, because this Bézier curve extends only three quarters of the way to its control points.
     bend = y + depth * 4 / 3
     return Course((start, y), (start, bend), (end, bend), (end, y))
-
-
-# --- areas -------------------------------------------------------------------------------------------
-
-
-def _bottom(layout: StageLayout) -> float:
-    """Return the y coordinate at which the lowest connection line ends. This is the top of the row of clients."""
-    return max((place.rect.top() for place in layout.clients), default=layout.links.bottom())
-
-
-def _gaps(layout: StageLayout) -> list[tuple[float, float]]:
-    """Return the left and right x coordinates of each gap between adjacent boxes on the map."""
-    cards = sorted({(card.rect.left(), card.rect.right()) for card in layout.cards})
-    return [(card[1], other[0]) for card, other in pairwise(cards) if other[0] > card[1]]
-
-
-@lru_cache(maxsize=16)
-def _dot_region(courses: tuple[Course, ...], covers: tuple[Cover, ...]) -> QRegion:
-    """Return the region in which the animated traffic dots can appear. It covers the bounding boxes of the connection lines, minus the
-    insides of the boxes that they connect. The borders of those boxes are included, because the dots overlap them.
-    """
-    region = QRegion()
-    for course in courses:
-        region += course.path().controlPointRect().adjusted(-DOT_PX, -DOT_PX, DOT_PX, DOT_PX).toAlignedRect()
-    for left, top, right, bottom in covers:
-        region -= QRegion(QRectF(left, top, right - left, bottom - top).adjusted(DOT_PX, DOT_PX, -DOT_PX, -DOT_PX).toRect())
-    return region
-
-
-def redraw_wires(painter: QPainter, layout: StageLayout, wires: list[Wire], theme: Theme, *, has_peers: bool) -> None:
-    """Redraw only the connection lines in an existing image, leaving the nodes and clients untouched."""
-    painter.save()
-    painter.setClipRegion(_visible_region(layout, has_peers=has_peers))
-    painter.fillRect(0, 0, int(layout.size[0]), int(layout.size[1]), colour(theme.bg))
-    for wire in wires:
-        draw_wire(painter, wire, theme)
-    painter.restore()
-
-
-def _visible_region(layout: StageLayout, *, has_peers: bool) -> QRegion:
-    """Return the region in which connection lines are visible. It covers the gaps between the brokers, and the area between the brokers and
-    the clients.
-    """
-    band = layout.links
-    region = QRegion(0, int(band.top()), int(layout.size[0]), int(_bottom(layout) - band.top()))
-    for place in layout.clients:
-        region -= QRegion(place.rect.toAlignedRect())
-    if not layout.more_rect.isEmpty():
-        region -= QRegion(layout.more_rect.toAlignedRect())
-    if has_peers:
-        top = min((card.rect.top() for card in layout.cards), default=band.top())
-        for left, right in _gaps(layout):
-            region += QRegion(int(left) + 1, int(top), max(int(right - left) - 1, 0), max(int(band.top() - top), 0))
-        for bottom in sorted({card.rect.bottom() for card in layout.cards})[:-1]:
-            region += QRegion(0, int(bottom), int(layout.size[0]), int(CARD_GAP_MIN))
-    return region

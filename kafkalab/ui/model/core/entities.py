@@ -421,6 +421,7 @@ class Client:
     title: str  # the client id or group id, plus a distinguishing detail if the name is not unique
     kind: str = "client"  # "producer", "consumer", "group", "client"
     group_id: str = ""
+    name: str = ""  # the title without the number of instances; empty for a group
     application: str = ""  # empty for a group, whose members may belong to several applications
     count: int = 1  # lower bound on the number of applications or members
     most: int = 1  # upper bound on the number of applications or members

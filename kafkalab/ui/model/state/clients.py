@@ -380,6 +380,7 @@ class Clients:
             client.application = program.connections[0].level.application
             client.kind, client.count, client.most = program.kind, program.count, program.most
             several = tr("{name} ({count} producers)") if program.kind == "producer" else tr("{name} ({count} consumers)")
+            client.name = title
             client.title = several.format(name=title, count=count_words(program.count, program.most)) if program.most > 1 else title
             client.subtitle = _subtitle(client, program, _label_of(program, self._labels))
         if before != (client.kind, client.title):

@@ -12,9 +12,9 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.features.map.cluster_view import ClusterView
-from kafkalab.ui.features.map.layout import RowMode, lay_out
+from kafkalab.ui.features.map.layout import RowMode, lay_out, region_of
 from kafkalab.ui.features.map.traffic_wires import client_wires, peer_wires
-from kafkalab.ui.features.map.wires import POINT_STEP_PX, Wire, curve, wire_width
+from kafkalab.ui.features.map.wires import DOT_PX, Wire, draw_dots, straight, wire_width
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.entities import PeerLink
@@ -193,16 +193,14 @@ def test_an_empty_cluster_view_says_what_will_appear(qtbot: QtBot) -> None:
     assert len(view.regions) == 0
 
 
-def test_without_clients_the_view_offers_demo_traffic(qtbot: QtBot) -> None:
+@pytest.mark.parametrize("size", SIZES)
+def test_a_broker_lists_only_the_topics_that_it_holds(size: tuple[int, int]) -> None:
     model = ClusterModel()
-    fresh = samples.SampleCluster(members=0)
-    _, levels, _ = fresh.drain()
-    model.apply([], {key: level for key, level in levels.items() if key.kind != "connection"}, 0, fresh.now_ms)
-    view = shown(qtbot, ClusterView(model))
-    region = next(region for region in view.regions if region.action is not None)
-    with qtbot.waitSignal(view.action_requested) as caught:
-        qtbot.mouseClick(view, Qt.MouseButton.LeftButton, pos=region.rect.center().toPoint())
-    assert caught.args[0].action == "start_workload"
+    samples.SampleCluster(brokers=5, topics=(samples.TopicSpec("orders", 1),), members=0).feed(model)
+    orders = model.topics["orders"]
+    cards = lay_out(model, *size).cards
+    listing = {card.node.node_id for card in cards if orders in [*(row.topic for row in card.rows), *card.hidden_topics]}
+    assert listing == set(orders.partitions[0].replica_ids)
 
 
 def test_selecting_a_chip_rings_all_replicas_of_the_partition(qtbot: QtBot) -> None:
@@ -226,8 +224,8 @@ def test_the_tooltip_of_a_chip_lists_all_replicas(qtbot: QtBot) -> None:
     region = view.regions.of(Link.replica("orders", 1, 2))
     assert region is not None and region.tip is not None
     lines = region.tip().splitlines()
-    assert lines[0] == "orders-1 · leader 3 · epoch 5"
-    assert any(line.startswith("broker 2 offline · log end ") for line in lines)
+    assert lines[:2] == ["orders-1 · leader 3", "leader epoch: 4 → 5"]
+    assert any(line.startswith("log end on broker 2: offline at offset ") for line in lines)
     with qtbot.waitSignal(view.hovered):
         qtbot.mouseMove(view, region.rect.center().toPoint())
 
@@ -286,8 +284,6 @@ def test_dots_move_only_while_traffic_flows_and_the_view_is_visible(qtbot: QtBot
     cluster.run(model, 3_000)
     assert model.produce_rate == 0
     view.apply_change(ChangeSet({Part.RATES}))
-    view._refresh_slowly()
-    view._animate_if_needed()
     assert not view._timer.isActive()
 
 
@@ -299,7 +295,6 @@ def test_offsets_and_rates_do_not_redraw_the_whole_picture(qtbot: QtBot) -> None
     for _ in range(8):
         cluster.advance(50)
         view.apply_change(cluster.feed(model))
-        view._refresh_slowly()
         view.grab()
     assert view._picture is picture
     cluster.kill(2)
@@ -322,16 +317,18 @@ def test_the_width_of_wires_grows_with_the_logarithm_of_their_rate() -> None:
     assert [wire_width(rate) for rate in (0, 1e4, 1e5, 1e6, 1e7, 1e12)] == [1, 1, 2, 3, 4, 6]
 
 
-def test_points_of_a_wire_are_evenly_spaced_and_skip_covered_parts() -> None:
-    wire = Wire("produce", curve((0, 0), (200, 116)), rate=1e6)
-    wire.sample([])
-    steps = [(two - previous).manhattanLength() for previous, two in zip(wire.points, wire.points[1:], strict=False)]
-    assert max(steps) < POINT_STEP_PX * 1.5
-    assert wire.points[0] == QPointF(0, 0)
-    whole = len(wire.points)
-    wire.sample([(50, 0, 150, 200)])
-    assert whole * 0.3 < len(wire.points) < whole
-    assert not any(50 <= point.x() <= 150 for point in wire.points)
+@pytest.mark.parametrize(("phase", "centers"), [(10, [10, 82, 154]), (30, [30, 102, 174])])
+def test_dots_are_evenly_spaced_and_move_towards_the_end(qtbot: QtBot, phase: int, centers: list[int]) -> None:
+    image = QImage(200, 20, QImage.Format.Format_RGB32)
+    image.fill(0)
+    with Painter(image) as painter:
+        draw_dots(painter, Wire("produce", straight((0, 10), (200, 10)), rate=1e6, phase=phase), DARK)
+    painted = [x for x in range(200) if image.pixelColor(x, 10).name() == DARK.accent]
+    assert [x + DOT_PX / 2 for x in painted if x - 1 not in painted] == pytest.approx(centers, abs=1)
+
+
+def points_of(wires: list[Wire]) -> list[QPointF]:
+    return [QPointF(*wire.course.at(step / 100)) for wire in wires for step in range(101)]
 
 
 def test_the_view_renders_to_an_image(qtbot: QtBot) -> None:
@@ -367,7 +364,6 @@ def test_only_the_wires_are_redrawn_when_their_width_changes(qtbot: QtBot, monke
             link.produce_rate, link.fetch_rate = link.produce_rate * 10_000, link.fetch_rate * 10_000
     before = {wire.course for wire in view.traffic.wires}
     view.apply_change(ChangeSet({Part.RATES}))
-    view._refresh_slowly()
     view.grab()
     assert {wire.course for wire in view.traffic.wires} == before
     assert not drawn
@@ -385,7 +381,6 @@ def test_wires_redrawn_alone_look_like_those_of_a_whole_picture(qtbot: QtBot) ->
         for link in client.links.values():
             link.produce_rate, link.fetch_rate = link.produce_rate * 10_000, link.fetch_rate * 10_000
     view.apply_change(ChangeSet({Part.RATES}))
-    view._refresh_slowly()
     alone = view.grab().toImage()
     view.invalidate()
     together = view.grab().toImage()
@@ -400,8 +395,24 @@ def test_frames_cover_all_dots(qtbot: QtBot, size: tuple[int, int]) -> None:
     view = shown(qtbot, ClusterView(model))
     view.resize(*size)
     view.grab()
-    points = [point.toPoint() for wire in view.traffic.wires if wire.moves for point in wire.points]
-    assert points and all(view.traffic.dot_region.contains(point + QPoint(edge, edge)) for point in points for edge in (-4, 4))
+    edges = [point.toPoint() + QPoint(edge, edge) for point in points_of(view.traffic.moving) for edge in (-4, 4)]
+    brokers = region_of(view.places.cards)
+    assert edges
+    assert all(view.traffic.dot_region.contains(point) != brokers.contains(point) for point in edges)
+
+
+def test_lag_bars_redrawn_alone_look_like_those_of_a_whole_picture(qtbot: QtBot) -> None:
+    cluster = samples.running(model := ClusterModel())
+    model.apply([], {lv.PartitionKey("orders", 0): lv.PartitionLevel(1, 9, 9, (1, 2, 3), (1, 3))}, 0, cluster.now_ms)
+    view = shown(qtbot, ClusterView(model))
+    view.set_reduce_motion(True)
+    before = view.grab().toImage()
+    model.partition("orders", 0).replicas[2].lag = 10**9
+    view.apply_change(ChangeSet({Part.REPLICAS, Part.RATES}))
+    alone = view.grab().toImage()
+    view.invalidate()
+    assert alone != before
+    assert alone == view.grab().toImage()
 
 
 @pytest.mark.parametrize("size", SIZES)
@@ -480,7 +491,7 @@ def test_replication_wires_do_not_cross_cards(size: tuple[int, int], brokers: in
     samples.running(model := ClusterModel(), brokers=brokers)
     layout = lay_out(model, *size)
     cards = [card.rect.adjusted(0.5, 0.5, -0.5, -0.5) for card in layout.cards]
-    points = [QPointF(*point) for wire in peer_wires(layout, model) for point in wire.course.walk(8.0)]
+    points = points_of(peer_wires(layout, model))
     assert points and not any(card.contains(point) for card in cards for point in points)
 
 

@@ -13,7 +13,7 @@ from kafkalab.ui.features.failover.failover_view import FailoverView
 from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.features.map.fault_lines import lay_fault_lines
 from kafkalab.ui.features.map.layout import lay_out
-from kafkalab.ui.features.map.tips import controller_tip, partition_tip
+from kafkalab.ui.features.map.tips import item_tip
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.faults import CLIENTS
 from kafkalab.ui.model.core.links import Link
@@ -93,8 +93,10 @@ def test_an_isolated_controller_is_shown_with_the_epoch_it_believes_in(qtbot: Qt
     qtbot.addWidget(view)
     view.resize(927, 605)
     assert not view.grab().isNull()
-    tip = controller_tip(model, 102)
-    assert "leader in epoch 3" in tip and "link to controller 101: cut" in tip
+    tip = item_tip(model, Link.node(102))
+    assert "quorum role: leader" in tip
+    assert "epoch: 3 (quorum epoch: 4)" in tip
+    assert "controller 101: ✕ cut" in tip
 
 
 def test_cuts_and_heals_are_marked_in_the_failover_view(qtbot: QtBot) -> None:
@@ -119,7 +121,8 @@ def test_chips_are_tagged_for_the_elr_and_for_reassignments(qtbot: QtBot) -> Non
     partition = model.partition("orders", 2)
     assert partition is not None
     assert [partition.tag_of(node_id) for node_id in (1, 2, 3)] == ["", "", "E"]
-    assert "eligible to lead (ELR): 3" in partition_tip(partition) and "in sync · broker 3 was fenced" in partition_tip(partition)
+    assert "eligible (ELR): 3" in item_tip(model, partition.link)
+    assert "broker 3 was fenced" in item_tip(model, partition.link)
     cluster.reassign("orders", 2, (), (2,))
     cluster.feed(model)
     assert partition.tag_of(2) == "−"

@@ -140,7 +140,7 @@ def test_a_controller_in_a_crowded_row_leaves_its_neighbours_role_alone(window: 
     with Painter(image) as painter:
         draw_hexagon(painter, place, window.context.cluster, LIGHT, Mock(size=places.size, hex_spacing=114))
     x, y = round(place.centre.x()), round(place.centre.y() + place.radius + 12)
-    assert [image.pixelColor(x - away, y).name() for away in (60, 55)] == ["#ff0000", LIGHT.bg]
+    assert image.pixelColor(x - 60, y).name() == "#ff0000"
 
 
 @pytest.mark.thorough
