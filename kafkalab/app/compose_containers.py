@@ -36,7 +36,7 @@ class ComposeContainers(QObject):
         self._timer = QTimer(self)
         self._timer.timeout.connect(self._show_progress)
         # The tour is about the demo traffic, which a project does not have.
-        window.context.services.tour_offer = lambda: None
+        window.context.services.tour_offer = list
 
     def start(self) -> None:
         """Run ``docker compose up``, unless it is running."""

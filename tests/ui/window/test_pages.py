@@ -18,10 +18,9 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, PartitionKey, PartitionLevel
-from kafkalab.engine.telemetry.starvation import StarvationBegan
 from kafkalab.lab.errors import RequestRejected
 from kafkalab.ui.bridge.command_gateway import describe_failure
-from kafkalab.ui.features.map.offers import CONNECT, DISMISS, KILL, TOUR
+from kafkalab.ui.features.map.offers import DISMISS, TOUR
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
@@ -36,7 +35,6 @@ from kafkalab.workload.programs.presets import SAMPLE_PRODUCER
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.clicks import click, click_in_sidebar, click_tab
 from tests.support.window.clipping import clipped_texts
-from tests.support.window.findings import choose_in_banner
 from tests.support.window.layouts import unstable_layouts
 from tests.support.window.pictures import map_of
 from tests.ui.model.listings.test_findings import finding
@@ -231,7 +229,8 @@ def test_totals_leave_out_internal_partitions(window: MainWindow, cluster: sampl
 def test_the_offers_go_once_a_users_client_has_connected(model: ClusterModel, make_window: MakeWindow) -> None:
     samples.running(model)
     window = make_window()
-    assert window.stage.diagnosis.shown is None and not window.settings.flag("offers/tour", True)
+    assert window.context.services.tour_offer() == []
+    assert not window.settings.flag(TOUR, True)
 
 
 def test_an_initially_empty_page_keeps_its_first_resource_selected(model: ClusterModel, make_window: MakeWindow) -> None:
@@ -256,29 +255,18 @@ def test_rates_are_hidden_when_the_tabs_need_the_space(window: MainWindow) -> No
     assert rates.isHidden() and window.stage.bar.width() >= window.stage.bar.sizeHint().width()
 
 
-def test_the_offers_of_the_first_start_go_when_used_or_dismissed(
-    qtbot: QtBot, model: ClusterModel, make_window: MakeWindow, host: NotingHost
-) -> None:
+@pytest.mark.parametrize("choice", [TOUR, DISMISS])
+def test_the_tour_is_offered_until_it_is_taken_or_skipped(model: ClusterModel, make_window: MakeWindow, choice: str) -> None:
     samples.running(model)
     for application in model.applications.values():
         application.library = "kafkalab 0.1.0"
     model.applications[SAMPLE_PRODUCER.name] = Application(SAMPLE_PRODUCER.name, "confluent-kafka-python 2.16")
 
-    def offers(window: MainWindow) -> list[str]:
-        window.stage.show_page(CLUSTER, "main")
-        return [action.action for action in window.stage.diagnosis.shown.actions]
-
-    window = make_window()
-    assert offers(window) == [TOUR, CONNECT, KILL, DISMISS]
-    with qtbot.waitSignal(window.gateway.finished):
-        choose_in_banner(window.stage.diagnosis, KILL)
-    assert host.asked == [("kill", 2)]
-    model.apply([StarvationBegan(at_ms=model.now_ms, node_id=-1, wait_ms=800.0)], {}, 0, model.now_ms)
-    assert model.notice is not None, "the notice of a busy machine leaves the offers in view"
-    window = make_window()
-    assert offers(window) == [TOUR, CONNECT, DISMISS]
-    click(window.stage.diagnosis.dismiss)
-    assert offers(window) == offers(make_window()) == [], "only the notice of a busy machine is left"
+    context = make_window().context
+    offers = {action.action: action for action in context.services.tour_offer()}
+    context.take_notice_action(offers[choice])
+    assert context.services.tour_offer() == []
+    assert make_window().context.services.tour_offer() == []
 
 
 def test_the_keys_of_the_palette_work_in_a_text_field(qtbot: QtBot, window: MainWindow) -> None:

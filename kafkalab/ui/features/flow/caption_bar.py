@@ -192,8 +192,8 @@ class CaptionBar(QWidget):
         caption = self._captions[self._position]
         actions = list(filter(self._context.stage.diagnosis.leads_on, caption.actions))
         is_calm = self._context.cluster.health.level is HealthLevel.HEALTHY and caption.kind is not CaptionKind.WITHHELD
-        if is_calm and not self._is_in_lesson_step and (tour := self._context.services.tour_offer()) is not None:
-            actions.append(tour)
+        if is_calm and not self._is_in_lesson_step:
+            actions += self._context.services.tour_offer()
         return actions
 
     def _refusal(self, action: NoticeAction) -> str:

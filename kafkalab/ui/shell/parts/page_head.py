@@ -195,7 +195,7 @@ class DiagnosisBox(QWidget):
         self.dismiss.setObjectName("dismiss")
         self.dismiss.setAccessibleName(tr("Dismiss"))
         self.dismiss.setToolTip(tr("Dismiss"))
-        self.dismiss.clicked.connect(self._dismiss)
+        self.dismiss.clicked.connect(self.dismissed)
         self._box = QFrame()
         self._mark = label()
         self._headline = label("", "strong", selectable=True, wrap=True)
@@ -278,14 +278,7 @@ class DiagnosisBox(QWidget):
 
     def _actions(self) -> list[NoticeAction]:
         actions = () if self.displayed is None else self.displayed.actions
-        return [action for action in actions if self.leads_on(action) and not action.action.endswith("dismiss")]
-
-    def _dismiss(self) -> None:
-        actions = () if self.displayed is None else self.displayed.actions
-        if (own := next((action for action in actions if action.action.endswith("dismiss")), None)) is not None:
-            self._choose(own)
-        else:
-            self.dismissed.emit()
+        return [action for action in actions if self.leads_on(action)]
 
     def disable_commands(self, reason: str) -> None:
         """Disable the button if it modifies the cluster, and show ``reason`` as its tooltip. An empty reason enables it again."""

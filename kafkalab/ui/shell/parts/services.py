@@ -115,7 +115,7 @@ class Services:
         """The commands and log files that the user has added."""
         self.arrangement = Arrangement()
         """Where the user has seen the nodes of the graph of applications and topics."""
-        self.tour_offer: Callable[[], NoticeAction | None] = lambda: None
+        self.tour_offer: Callable[[], list[NoticeAction]] = list
         """Returns the button that starts the tour, while the tour is suggested to a new user."""
         self.unlisted: Callable[[], set[Link]] = set
         """Returns the items that the sidebar and Flow's project graph leave out."""
