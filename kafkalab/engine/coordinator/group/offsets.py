@@ -115,6 +115,7 @@ class GroupOffsets:
 
     def _external_resets(self, commit: OffsetCommit) -> list[OffsetMove]:
         if commit.generation >= 0 or commit.is_transactional:
+            self._resets.end_series(commit.group_id)
             return []
         group = self._groups.get(commit.group_id)
         had_members = group is not None and (not isinstance(group, ClassicGroup) or group.generation > 0)

@@ -14,6 +14,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
 from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
 from kafkalab.engine.telemetry.events import OffsetMove
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
 SERIES_GAP_MS: Final = 60_000
 """Consecutive commits that are at most this far apart are assumed to be a consumer's periodic commits."""
@@ -27,6 +28,10 @@ class Resets:
     def __init__(self) -> None:
         self._series: dict[str, tuple[float, int]] = {}  # group id -> (time of the last commit, number of consecutive periodic commits)
 
+    def end_series(self, group_id: str) -> None:
+        """Note a commit by a group's real consumer, which shows that the commits from outside were not its periodic ones."""
+        self._series.pop(group_id, None)
+
     def moves(
         self, commit: OffsetCommit, before: Mapping[TopicPartition, OffsetCommitValue], *, had_members: bool, now_ms: float
     ) -> list[OffsetMove]:
@@ -36,7 +41,7 @@ class Resets:
         new = {entry.topic_partition: entry.offset for entry in commit.partitions}
         moves = [OffsetMove(*tp, before[tp].offset if tp in before else -1, offset) for tp, offset in sorted(new.items())]
         moves = [move for move in moves if move.old != move.new]
-        if not moves or any(move.new < move.old for move in moves):
+        if not moves or commit.client_id.startswith(OWN_CLIENT_PREFIXES) or any(move.new < move.old for move in moves):
             return moves
         # If a commit includes a leader epoch, treat it as a normal consumer commit rather than a reset. A client learns the epoch only by
         # fetching records.

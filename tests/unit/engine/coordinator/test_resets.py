@@ -75,3 +75,21 @@ def test_a_reset_names_the_client_that_made_it() -> None:
     lab.call(ApiKey.OFFSET_DELETE, 0, {"group_id": "g", "topics": topics}, client_id="kafkalab-host")
     authors = [words_of(event, Voice()).details[0] for event in lab.sink.events if isinstance(event, OffsetsReset)]
     assert authors[-2:] == ["by client c", "by a KafkaLab command"]
+
+
+def test_every_reset_in_kafkalab_is_reported() -> None:
+    lab = Lab()
+    for offset in range(SERIES_REPORTED_MAX + 1):
+        topics = [{"name": "orders", "partitions": [{"partition_index": 0, "committed_offset": offset}]}]
+        lab.call(ApiKey.OFFSET_COMMIT, WITHOUT_EPOCH, {"group_id": "g", "topics": topics}, client_id="kafkalab-host")
+    assert len(reported(lab)) == SERIES_REPORTED_MAX + 1
+
+
+def test_resets_between_the_commits_of_members_are_all_reported() -> None:
+    lab = Lab()
+    for number in range(SERIES_REPORTED_MAX + 1):
+        (member,), generation = lab.stable_group(count=1)
+        lab.commit("g", {("orders", 0): 10 * number}, generation=generation, member=member)
+        lab.leave("g", (member, None))
+        lab.commit("g", {("orders", 0): 10 * number + 1})
+    assert len(reported(lab)) == SERIES_REPORTED_MAX + 1
