@@ -10,6 +10,7 @@ from kafkalab.analysis.ledger.passages import RUN_MS_MAX, GroupPassage, Passage,
 from kafkalab.analysis.trace.failures import with_failures, without_stale_failures
 from kafkalab.analysis.trace.ordering import in_time_order
 from kafkalab.analysis.trace.outcome import outcome_of
+from kafkalab.analysis.trace.resets import Resets, is_skipped
 from kafkalab.analysis.trace.results import OWN_WRITER, ReaderState, Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.analysis.trace.wording import SKIPPED_BY_RESET
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
@@ -31,12 +32,14 @@ def with_lost_records(trace: Trace, lost: Iterable[TracedRecord], limit: int) ->
     return trace._replace(records=tuple(found.values())[-limit:], is_truncated=trace.is_truncated or len(found) > limit)
 
 
-def with_activity(trace: Trace, levels: Mapping[LevelKey, Level], passages: Sequence[Passage] | None = None) -> Trace:
+def with_activity(
+    trace: Trace, levels: Mapping[LevelKey, Level], passages: Sequence[Passage] | None = None, resets: Resets | None = None
+) -> Trace:
     """Return the trace with each record's writer and readers, in time order.
 
     :param passages: what the ledger knows about each record. Without a ledger, applications are unknown, and only groups are named.
     """
-    groups = _Groups(LevelView(levels), names_applications=passages is not None)
+    groups = _Groups(LevelView(levels), resets or {}, names_applications=passages is not None)
     known = [Passage()] * len(trace.records) if passages is None else passages
     records = [groups.describe(record, passage) for record, passage in zip(trace.records, known, strict=True)]
     return trace._replace(records=tuple(with_failures(without_stale_failures(in_time_order(records)))))
@@ -45,8 +48,9 @@ def with_activity(trace: Trace, levels: Mapping[LevelKey, Level], passages: Sequ
 class _Groups:
     """The groups that read each topic, according to their coordinators."""
 
-    def __init__(self, view: LevelView, *, names_applications: bool) -> None:
+    def __init__(self, view: LevelView, resets: Resets, *, names_applications: bool) -> None:
         self._view = view
+        self._resets = resets
         self._names_applications = names_applications
         self._applications: defaultdict[str, dict[str, set[str]]] = defaultdict(dict)
         """The applications of the members, keyed by topic and group."""
@@ -89,15 +93,20 @@ class _Groups:
             if not has_fetched and any(reader.application in ("", visit.application) for visit in ungrouped):
                 has_fetched = None
             state = self._state(record, group, known._replace(has_fetched=has_fetched))
-            committed_ms = reader.committed_ms if state == "committed" else None
-            if committed_ms is not None and _is_passed_by_reset(visits) and not self._uses_transactions(reader.application):
-                reader = reader._replace(skip_reason=SKIPPED_BY_RESET)
-            yield reader._replace(state=state, committed_ms=committed_ms, fetch_count=reader.fetch_count or int(bool(has_fetched)))
+            reader = reader._replace(state=state, fetch_count=reader.fetch_count or int(bool(has_fetched)))
+            yield self._with_resets(record, reader, visits) if state == "committed" else reader._replace(committed_ms=None)
 
-    def _uses_transactions(self, application: str) -> bool:
-        """Whether an application may have committed offsets in a transaction. The ledger does not see those commits."""
-        summary = self._view.get(ApplicationKey(application))
-        return summary is not None and any(producer.transactional_id for each in summary.instances for producer in each.producers)
+    def _with_resets(self, record: TracedRecord, reader: TracedReader, visits: Sequence[Visit]) -> TracedReader:
+        """Keep a reset from passing for the reader's own commit."""
+        resets = self._resets.get(GroupOffsetKey(reader.group, record.topic, record.partition))
+        if not resets:
+            return reader
+        readers = {reader.application, *(visit.application for visit in visits if not visit.is_commit)} - {""}
+        group = self._view.get(GroupKey(reader.group))
+        if is_skipped(record.offset, resets, visits, readers, had_members=group is not None and group.generation > 0):
+            return reader._replace(committed_ms=None, skip_reason=SKIPPED_BY_RESET)
+        committer = next((visit.application for visit in reversed(visits) if visit.is_commit), "")
+        return reader if committer in readers else reader._replace(committed_ms=None)
 
     def _application(self, topic: str, group: str, known: GroupPassage) -> str:
         if not self._names_applications:
@@ -122,7 +131,7 @@ class _Groups:
         part = self._view.get(ApplicationKey(part_name(reader.application, reader.group)))
         summary = part or self._view.get(ApplicationKey(reader.application))
         warning = next((finding.title for finding in self._warnings if _concerns(finding, record, reader)), "")
-        reason = next((finding.title for finding in self._skips if self._has_skipped(finding, record, reader)), reader.skip_reason)
+        reason = reader.skip_reason or next((finding.title for finding in self._skips if self._has_skipped(finding, record, reader)), "")
         status = summary.status if summary is not None and summary.is_certain else None
         exception = None if summary is None else _exception_at(record, reader, summary)
         return reader._replace(status=status, warning=warning, skip_reason=reason, exception=exception)
@@ -133,12 +142,6 @@ class _Groups:
         topic = self._view.get(TopicKey(record.topic))
         is_same_topic = topic is None or topic.topic_id == finding.skipped.topic_id
         return is_same_topic and any(each.holds(record.partition, record.offset) for each in finding.skipped.ranges)
-
-
-def _is_passed_by_reset(visits: Sequence[Visit]) -> bool:
-    """Whether an application has fetched a record, but only KafkaLab has committed it."""
-    of_applications = [visit for visit in visits if not visit.application.startswith(OWN_CLIENT_PREFIXES)]
-    return bool(of_applications) and not any(visit.is_commit for visit in of_applications)
 
 
 def _exception_at(record: TracedRecord, reader: TracedReader, summary: ApplicationSummary) -> TracedException | None:

@@ -13,7 +13,8 @@ from kafkalab.analysis.ledger.passages import GroupPassage, Passage, Visit, Writ
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.requests.sent_records import appends_of
 from kafkalab.analysis.requests.topic_capture import transfers_in
-from kafkalab.analysis.requests.transfers import Read, Transfers
+from kafkalab.analysis.requests.transfers import Commit, Read, Transfers
+from kafkalab.analysis.trace.resets import Resets
 from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.findings import RequestId
@@ -28,7 +29,7 @@ class CapturedTopic:
     :param is_complete: whether the capture has kept all of its requests.
     """
 
-    def __init__(self, topic: str, rows: Sequence[Row], view: LevelView, *, is_complete: bool) -> None:
+    def __init__(self, topic: str, rows: Sequence[Row], view: LevelView, resets: Resets, *, is_complete: bool) -> None:
         self._topic = topic
         self._view = view
         self._is_complete = is_complete
@@ -36,6 +37,7 @@ class CapturedTopic:
         self._rows: Mapping[RequestId | None, Row] = {row.id: row for row in own if topic in row.topics}
         self._transfers = transfers_in(own, topic)
         self._first_commit_ms = {commit.group_id: commit.at_ms for commit in reversed(self._transfers.commits)}
+        self._transfers = self._transfers.followed_by(Transfers(commits=tuple(_uncaptured_commits(topic, resets))))
         self._first_read_ms = {read.application: read.at_ms for read in reversed(self._transfers.reads)}
         self._cut_partitions = {read.partition for read in self._transfers.reads if read.is_cut}
         self._lost_checksums: defaultdict[int, set[tuple[int, int]]] = defaultdict(set)
@@ -82,10 +84,11 @@ class CapturedTopic:
                 yield Visit(_group_of(self._rows[read.request]), read.application, False, -1, read.at_ms if is_timed else None)
 
     def _commits(self, history: Transfers, offset: int, *, is_complete: bool) -> Iterator[Visit]:
-        for group in dict.fromkeys(commit.group_id for commit in history.commits):
-            at_ms = history.committed_ms(group, offset)
-            if at_ms is not None and (is_complete or self._first_commit_ms[group] < at_ms):
-                yield Visit(group, "", True, -1, at_ms)
+        latest = {commit.group_id: commit for commit in history.commits if commit.is_effective}
+        for group, commit in latest.items():
+            row = self._rows.get(commit.request)
+            if row is not None and commit.covers(offset) and (is_complete or self._first_commit_ms[group] < commit.at_ms):
+                yield Visit(group, row.application, True, -1, commit.at_ms)
 
     def _groups(self, record: TracedRecord, fetches: Sequence[Visit], *, knows_all_readers: bool) -> dict[str, GroupPassage]:
         offset = record.offset
@@ -123,6 +126,13 @@ def losses_in(view: LevelView) -> list[LedgerEntry]:
 def lost_batches(rows: Sequence[Row], entry: LedgerEntry) -> set[tuple[int, int]]:
     """Return the first offset and the checksum of each captured batch in a ledger entry."""
     return {(facts.offset, facts.batches[0].header.crc) for _, facts in appends_of(rows, entry) if facts.batches}
+
+
+def _uncaptured_commits(topic: str, resets: Resets) -> Iterator[Commit]:
+    """Yield the resets that were made in KafkaLab, whose own requests are not captured."""
+    for key, moves in resets.items():
+        if key.topic == topic:
+            yield from (Commit(reset.at_ms, key.group_id, key.partition, reset.new) for reset in moves if reset.is_by_kafkalab)
 
 
 def _certainly_skips(entry: LedgerEntry, offset: int) -> bool:

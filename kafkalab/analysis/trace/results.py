@@ -83,7 +83,7 @@ class TracedReader(NamedTuple):
     warning: str = ""
     """The title of an active warning about this record, or about this reader and topic at the time of the fetch."""
     skip_reason: str = ""
-    """Why the reader's group has skipped this record: the title of an active or resolved finding, or an offset reset in KafkaLab."""
+    """Why the reader's group has skipped this record: the title of an active or resolved finding, or an offset reset."""
     exception: TracedException | None = None
     """The exception that the application has printed, if the evidence singles out this record."""
 

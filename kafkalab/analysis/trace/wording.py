@@ -56,6 +56,8 @@ def _progress_words(record: TracedRecord, reader: TracedReader) -> str:
         return joined(parts)
     if reader.late_commit_ms is not None:
         parts.append(translatable("committed {duration} later").format(duration=duration_words(reader.late_commit_ms)))
+    elif reader.state == "committed" and not reader.fetch_count:
+        parts.append(translatable("offset is past it, fetch unknown"))
     elif reader.state == "committed":
         parts.append(translatable("committed", "a record's offset"))
     elif reader.group and not record.is_lost and record.transaction != "aborted":

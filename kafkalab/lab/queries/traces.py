@@ -84,6 +84,7 @@ class TraceQueries(ApplicationQueries):
     def _with_activity(self, trace: Trace, limit: int) -> Trace:
         from kafkalab.analysis.ledger.passages import Passage
         from kafkalab.analysis.trace.activity import with_activity, with_lost_records
+        from kafkalab.analysis.trace.resets import resets_in
 
         self.flush_telemetry()
         trace = with_lost_records(trace, self._lost_records(trace.subject), limit)
@@ -94,7 +95,7 @@ class TraceQueries(ApplicationQueries):
         for partition, own in partitions.items():
             passages += self._ledger.passages(*partition, [(record.offset, record.leader_epoch) for record in own])
         grouped = tuple(record for own in partitions.values() for record in own)
-        return with_activity(trace._replace(records=grouped), self._current_levels(), passages)
+        return with_activity(trace._replace(records=grouped), self._current_levels(), passages, resets_in(self._events))
 
     def _lost_records(self, subject: TraceSubject) -> tuple[TracedRecord, ...]:
         """Search the captured requests, which hold the only copy of a lost record."""

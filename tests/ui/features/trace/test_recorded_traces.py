@@ -9,7 +9,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from confluent_kafka import Consumer, Producer
+from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, Producer, TopicPartition
+from confluent_kafka.admin import AdminClient
 
 from kafkalab import Lab, Trace
 from kafkalab.analysis.recording.file import open_recording
@@ -17,6 +18,7 @@ from kafkalab.analysis.recording.state import FoldedState
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, TracedReader, TracedRecord, TraceSubject
+from kafkalab.analysis.trace.wording import SKIPPED_BY_RESET
 from kafkalab.records.tracing.details import read_detail
 from kafkalab.records.tracing.search import TraceSource
 from kafkalab.ui.bridge.recorded_traces import RecordedTraces
@@ -154,3 +156,29 @@ def test_a_lost_record_is_told_from_the_one_that_replaced_it(tmp_path: Path) -> 
     assert [(record.value, record.writer, record.is_lost) for record in records] == [("first", "shop", True), ("second", "import", False)]
     without_replacement = traced(path, "ORD-1", lambda row: row.client_id != "import")
     assert [record.is_lost for record in without_replacement.records] == [True]
+
+
+@pytest.mark.parametrize("is_by_tool", [False, True])
+def test_a_reset_skips_only_what_no_transaction_has_committed(tmp_path: Path, is_by_tool: bool) -> None:
+    path = tmp_path / "run.kafkalab"
+    with Lab(brokers=1, controllers=1, combined=True, config=SMALL, identify_processes=False, record=path) as lab:
+        lab.create_topic("orders", 1)
+        produce(lab, "orders", [{"key": "ORD-1", "value": "good"}, {"key": "ORD-1", "value": "bad"}], {"client.id": "shop"})
+        config = lab.client_config() | {"transactional.id": "t", "client.id": "billing"}
+        with closing(consumer(lab, "billing")) as billing, Producer(config) as producer:
+            take(billing, 2)
+            producer.init_transactions()
+            producer.begin_transaction()
+            producer.send_offsets_to_transaction([TopicPartition("orders", 0, 1)], billing.consumer_group_metadata())
+            producer.commit_transaction()
+            wait_for(lambda: reader_of(lab.trace("ORD-1"), "billing").state == "committed", "the commit")
+        if is_by_tool:
+            admin = AdminClient(lab.client_config())
+            offsets = ConsumerGroupTopicPartitions("billing", [TopicPartition("orders", 0, 2)])
+            admin.alter_consumer_group_offsets([offsets])["billing"].result()
+        else:
+            lab.set_offsets("billing", {"orders-0": 2})
+        wait_for(lambda: lab.trace("ORD-1").records[1].readers[0].state == "committed", "the reset")
+        live = lab.trace("ORD-1")
+    for trace in (live, traced(path, "ORD-1")):
+        assert [record.readers[0].skip_reason for record in trace.records] == ["", SKIPPED_BY_RESET]

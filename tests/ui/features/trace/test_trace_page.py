@@ -314,7 +314,11 @@ def test_an_attached_cluster_shows_what_offsets_tell(qtbot, window_lab, tmp_path
         view = context.content(TRACE)
         yield lambda: topics(view) == ["orders", "invoices"] and view.picture.rows[0].readers and not view.feed.trace.is_searching
         row = view.picture.rows[0]
-        assert (row.writer, [(shown.label, shown.words) for shown in row.readers]) == ("", [("bills", "✓ committed")])
+        assert row.writer == ""
+        assert [(shown.label, shown.words) for shown in row.readers] == [("bills", "✓ offset is past it, fetch unknown")]
         assert view.caveat.isVisible()
+        click(view.scope)
+        click_in_menu("Any time")
+        assert view.scope.value.age_ms is None
 
     use_program(Attachment(window_lab.bootstrap_servers, is_read_only=True), tmp_path, script)

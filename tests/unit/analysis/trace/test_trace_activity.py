@@ -15,7 +15,7 @@ from kafkalab.analysis.trace.failures import with_failures
 from kafkalab.analysis.trace.ordering import in_time_order
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord, TraceSubject
 from kafkalab.analysis.trace.wording import reader_words, trace_lines
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, ProducerSummary
+from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, PrintedException, RecordPosition
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.ledger_reports import Given, WrittenRuns
@@ -346,25 +346,3 @@ def test_a_reader_has_the_exception_that_it_printed_for_the_record(brokers: Brok
         None,
     ]
     assert f"{reader_words(records[1], records[1].readers[0]):s}" == snapshot
-
-
-@pytest.mark.parametrize(("own_commit", "is_skipped"), [(3, True), (4, False)])
-def test_a_fetched_record_that_only_a_reset_has_committed_is_skipped(brokers: Brokers, own_commit: int, is_skipped: bool) -> None:
-    brokers.ask(0)
-    brokers.give(0, 20)
-    brokers.ask(own_commit, is_commit=True)
-    for offset in (0, 4):
-        brokers.ask(offset, client="kafkalab-host", is_commit=True)
-    record = traced(brokers, 3)
-    (reader,) = record.readers
-    assert bool(reader.skip_reason) is is_skipped
-    assert ("committed" in reader_words(record, reader)) is not is_skipped
-
-
-def test_a_record_that_a_transaction_may_have_committed_is_not_skipped(brokers: Brokers) -> None:
-    brokers.ask(0)
-    brokers.give(0, 20)
-    brokers.ask(4, client="kafkalab-host", is_commit=True)
-    instance = InstanceSummary("7", producers=(ProducerSummary("app", transactional_id="payer"),))
-    levels = {ApplicationKey("app"): ApplicationSummary(name="app", status="ok", instances=(instance,))}
-    assert not traced(brokers, 1, levels=levels).readers[0].skip_reason
