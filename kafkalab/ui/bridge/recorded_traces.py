@@ -10,6 +10,7 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.requests.sent_records import whole_records_of
 from kafkalab.analysis.trace.activity import with_activity, with_lost_records
 from kafkalab.analysis.trace.captured import CapturedTopic, losses_in, lost_batches
+from kafkalab.analysis.trace.resets import resets_in
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, Trace, TracedRecord
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.view import LevelView
@@ -34,6 +35,7 @@ class RecordedTraces:
         self._rows = [row for row in rows if not row.is_idle and row.at_ms <= cluster.now_ms]
         self._is_complete = is_complete
         self._losses = losses_in(LevelView(levels))
+        self._resets = resets_in(cluster.events)
         self._captured: dict[str, CapturedTopic] = {}
         self._lock = threading.Lock()
         rows_of_topic = defaultdict(list)
@@ -50,7 +52,7 @@ class RecordedTraces:
             for entry in self._losses:
                 lost += source.lost(trace.subject, entry, whole_records_of(self._rows, entry))
         trace = with_lost_records(trace, lost, RECORDS_DEFAULT)
-        return with_activity(trace, self._levels, [self._topic(record.topic).passage(record) for record in trace.records])
+        return with_activity(trace, self._levels, [self._topic(record.topic).passage(record) for record in trace.records], self._resets)
 
     def _partitions(self, topic: str, rows: Sequence[Row]) -> dict[int, RecordedPartition]:
         losses = [entry for entry in self._losses if entry.topic == topic]
@@ -63,5 +65,5 @@ class RecordedTraces:
             if name not in self._captured:
                 created_ms = created_at(self._cluster, name)
                 rows = [row for row in self._rows if row.at_ms + row.latency_ms >= created_ms]
-                self._captured[name] = CapturedTopic(name, rows, LevelView(self._levels), is_complete=self._is_complete)
+                self._captured[name] = CapturedTopic(name, rows, LevelView(self._levels), self._resets, is_complete=self._is_complete)
             return self._captured[name]
