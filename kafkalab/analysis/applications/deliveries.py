@@ -107,11 +107,11 @@ class Deliveries:
         kept.records.sort(key=lambda record: record.offset)
         return kept
 
-    def fetches_of(self, application: str, instance: str) -> dict[tuple[str, int], list[FetchedOffsets]]:
-        """Return what an instance has received from each partition, oldest first."""
+    def fetches_of(self, application: str, instance: str, since_ms: float) -> dict[tuple[str, int], list[FetchedOffsets]]:
+        """Return what an instance has received from each partition since some time, oldest first."""
         fetches: dict[tuple[str, int], list[FetchedOffsets]] = {}
         for delivery in self._kept.get(application, ()):
-            if delivery.row.instance == instance:
+            if delivery.row.instance == instance and delivery.at_ms >= since_ms:
                 for partition, offsets in delivery.offsets.items():
                     # A batch can start before the offset that was asked for.
                     delivered = range(max(offsets.start, delivery.asked_offsets[partition]), offsets.stop)

@@ -100,7 +100,7 @@ class ExceptionTracker:
         run = tracked.run
         if run.state != "exited" or run.ended_ms is None or now_ms - run.ended_ms > 2 * FETCH_REPORTED_MS:
             return False
-        return any(has_unreported_fetch(instance, self._deliveries) for instance in tracked.instances)
+        return any(has_unreported_fetch(instance, self._deliveries, tracked.since_ms) for instance in tracked.instances)
 
     def _update(self, output: _Output, run: Run) -> None:
         if run.started_ms != output.tracked.run.started_ms:
@@ -116,7 +116,7 @@ class ExceptionTracker:
     def _attribute(self, output: _Output, event: ExceptionPrinted, linker: Linker) -> None:
         links = {}
         for instance in _possible_sources(output.tracked, event):
-            ranges = fetched_ranges(instance, self._deliveries, output.commits[instance], event.at_ms)
+            ranges = fetched_ranges(instance, self._deliveries, output.commits[instance], output.tracked.since_ms, event.at_ms)
             links[instance] = linker.link(event.exception, instance, ranges)
         if not links:
             output.unclaimed.append(event)

@@ -44,36 +44,37 @@ class CommitHistory:
         return next((each.offsets for each in reversed(self._rounds) if each.at_ms <= at_ms - READ_DELAY_MS), {})
 
 
-def fetched_ranges(instance: Instance, deliveries: Deliveries, history: CommitHistory, at_ms: float) -> list[OffsetRange]:
-    """Return a range for each partition, starting with the one that was fetched last."""
+def fetched_ranges(instance: Instance, deliveries: Deliveries, history: CommitHistory, since_ms: float, at_ms: float) -> list[OffsetRange]:
+    """Return a range for each partition, starting with the one that was fetched last. Fetches before ``since_ms`` do not count."""
     committed = history.before(at_ms)
     at_ms += SEND_DELAY_MS
     progress_of = dict(partitions_read_by(instance))
-    fetches = deliveries.fetches_of(instance.application.name, instance.id)
+    fetches = deliveries.fetches_of(instance.application.name, instance.id, since_ms)
     ranges = {}
     for partition in dict.fromkeys((*fetches, *progress_of)):
         own = fetches.get(partition, [])
-        offsets = _offsets(own, progress_of.get(partition), committed.get(partition), at_ms)
+        offsets = _offsets(own, progress_of.get(partition), committed.get(partition), since_ms, at_ms)
         if offsets:
             fetched_ms = max((fetch.at_ms for fetch in own if fetch.at_ms <= at_ms), default=0.0)
             ranges[OffsetRange(*partition, offsets.start, offsets.stop)] = fetched_ms
     return sorted(ranges, key=lambda each: (-ranges[each], each))
 
 
-def has_unreported_fetch(instance: Instance, deliveries: Deliveries) -> bool:
+def has_unreported_fetch(instance: Instance, deliveries: Deliveries, since_ms: float) -> bool:
     """Whether a captured fetch is still missing from the brokers' periodic reports."""
     positions = {partition: progress.position or 0 for partition, progress in partitions_read_by(instance)}
-    fetches = deliveries.fetches_of(instance.application.name, instance.id)
+    fetches = deliveries.fetches_of(instance.application.name, instance.id, since_ms)
     return any(own[-1].offsets.stop > positions.get(partition, 0) for partition, own in fetches.items())
 
 
-def _offsets(fetches: Sequence[FetchedOffsets], progress: Progress | None, committed: int | None, at_ms: float) -> range:
+def _offsets(fetches: Sequence[FetchedOffsets], progress: Progress | None, committed: int | None, since_ms: float, at_ms: float) -> range:
     earlier = [fetch.offsets for fetch in fetches if fetch.at_ms <= at_ms]
     starts = [offsets.start for offsets in earlier]
     ends = [offsets.stop for offsets in earlier]
     # The fetches are a sample, but the brokers' reports cover all of them.
-    if progress is not None and progress.received is not None:
-        starts.append(progress.received.start.offset)
+    if progress is not None and progress.received is not None and progress.received.at_ms >= since_ms:
+        if progress.received.start.at_ms >= since_ms:
+            starts.append(progress.received.start.offset)
         ends.append(next((fetch.offsets.start for fetch in fetches if fetch.at_ms > at_ms), progress.received.records_end))
     if not starts:
         return range(0)

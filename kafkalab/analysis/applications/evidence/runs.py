@@ -49,6 +49,11 @@ class TrackedRun:
         return self.run.origin in ("run", "app", "log")
 
     @property
+    def since_ms(self) -> float:
+        """The time from which its instances' activity is this run's. A container keeps its instance id when it restarts."""
+        return self.run.started_ms if self.run.container else 0.0
+
+    @property
     def main(self) -> Instance | None:
         """The instance to which everything is attributed that no other instance claims."""
         own = [instance for instance in self.instances if instance.pid == self.run.pid]

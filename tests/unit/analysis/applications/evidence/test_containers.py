@@ -5,9 +5,9 @@ import pytest
 from kafkalab.analysis.applications.lifecycle import end
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
 from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID
-from tests.unit.analysis.applications.evidence.test_exceptions import CHF, Program, problems, receive
+from tests.unit.analysis.applications.evidence.test_exceptions import CHF, REFUSED, Program, problems, receive
 from tests.unit.analysis.applications.world import WHO
 
 
@@ -59,3 +59,18 @@ def test_a_lost_relay_is_the_only_problem_until_it_is_back(world, container):
     relays.change(state="running", ended_ms=None, failure="")
     world.run(8)
     assert problems(world) == []
+
+
+@pytest.mark.parametrize("connects_first", [False, True])
+def test_the_fetches_of_earlier_starts_are_no_evidence(world, container, connects_first):
+    container.end(1)
+    started_ms = world.cluster.now_ms
+    if connects_first:
+        world.join()
+    container.change(state="running", started_ms=started_ms, ended_ms=None, exit_status=None, previous_exit_status=1)
+    if not connects_first:
+        world.join()
+    receive(world, "EUR", "CHF")
+    container.print(REFUSED)
+    container.end(1)
+    assert world.summary.exceptions[0].fetched == (OffsetRange("orders", 0, 20, 22),)
