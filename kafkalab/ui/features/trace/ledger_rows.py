@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import islice
-from typing import Final
+from typing import Any, Final
 
 from PySide6.QtCore import QObject, Signal
 
@@ -15,7 +15,7 @@ from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.request_feed import read_rows
 from kafkalab.ui.features.trace.rows import SHOWN_CHARACTERS, Row
-from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.client_names import full_client_name
 from kafkalab.ui.model.core.states import MARKS
@@ -25,6 +25,13 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import format_clock_second, format_count, short_name
 
 RECORDS_MAX: Final = 10_000
+ORDERS: Final[dict[str, Callable[[LedgerEntry], Any]]] = {
+    translatable("Time"): lambda entry: -entry.step.at_ms,
+    translatable("Kind"): lambda entry: list(COUNTS).index(entry.kind),
+    translatable("Partition"): lambda entry: (entry.topic, entry.partition, entry.start_offset),
+    translatable("Records"): lambda entry: -entry.records,
+    translatable("Application"): lambda entry: (entry.application, entry.group),
+}
 
 
 def _entry_row(cluster: ClusterModel, entry: LedgerEntry) -> Row:
@@ -67,6 +74,7 @@ class LedgerRows(QObject):
         super().__init__(parent)
         self.problem = ""
         """Why some records of the last selected range are missing."""
+        self.order = next(iter(ORDERS))
         self._context = context
         self._searched: LedgerEntry | None = None
         self._job: Job | None = None
@@ -79,17 +87,21 @@ class LedgerRows(QObject):
         return self._job is not None
 
     def rows(self, count: CountOf) -> list[Row]:
-        """Return the rows at the displayed time, newest first."""
+        """Return the rows at the displayed time."""
         cluster = self._context.cluster
         rows = []
         before = self._described
         self._described = {}
-        for entry in cluster.ledger.entries(count.scope, count.kind):
+        for entry in sorted(cluster.ledger.entries(count.scope, count.kind), key=ORDERS[self.order]):
             key = entry, cluster.label_of(entry.application)
             self._described[key] = before.get(key) or _entry_row(cluster, entry)
             rows.append(self._described[key])
             rows += (row for row in self._lost.get(EntryOf.entry(entry), ()) if row.record.offset < entry.end_offset)
         return rows
+
+    def sort(self, order: str) -> None:
+        self.order = order
+        self.changed.emit()
 
     def recover(self, row: Row | None) -> None:
         """Search for the lost records of a range. Does nothing during another search, so call it again after :attr:`changed`."""

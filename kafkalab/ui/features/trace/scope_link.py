@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import Final
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QMenu
+from PySide6.QtCore import Signal
 
 from kafkalab.analysis.trace.results import Trace
 from kafkalab.records.tracing.scope import AGES_MS, FIRST_SCOPE, SIZES_BYTES, TraceScope
@@ -24,21 +22,24 @@ _AGE_NAMES: Final = dict(
 
 
 class ScopeLink(LinkLabel):
-    """Shows the time range and the byte budget, and opens a menu to change them."""
+    """Shows the time range and the byte budget."""
 
     chosen = Signal()
 
     def __init__(self) -> None:
         super().__init__("")
-        self.value = FIRST_SCOPE
-        self._show_value()
-        self.clicked.connect(self._open_menu)
+        self.choose(FIRST_SCOPE)
 
     def choose(self, scope: TraceScope) -> None:
         """Change the scope."""
         self.value = scope
-        self._show_value()
+        self.setText(f"{tr(_AGE_NAMES[scope.age_ms])} · {_size_name(scope.size_bytes)} ▾")
         self.chosen.emit()
+
+    def choices(self) -> list[dict[TraceScope, str]]:
+        """Return the names of the time ranges and of the budgets."""
+        ages = {self.value._replace(age_ms=age_ms): tr(name) for age_ms, name in _AGE_NAMES.items()}
+        return [ages, {self.value._replace(size_bytes=size_bytes): _size_name(size_bytes) for size_bytes in SIZES_BYTES}]
 
     def omissions(self, trace: Trace) -> list[str]:
         """Say what the scope has kept a finished search from reading."""
@@ -54,24 +55,6 @@ class ScopeLink(LinkLabel):
             text = tr("Older offsets not searched: {count}. Widen the time range above to search them.")
             lines.append(text.format(count=format_count(trace.older_offsets)))
         return lines
-
-    def _show_value(self) -> None:
-        self.setText(f"{tr(_AGE_NAMES[self.value.age_ms])} · {_size_name(self.value.size_bytes)} ▾")
-
-    def _open_menu(self) -> None:
-        menu = QMenu(self)
-        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for age_ms, name in _AGE_NAMES.items():
-            self._add_choice(menu, tr(name), self.value._replace(age_ms=age_ms))
-        menu.addSeparator()
-        for size_bytes in SIZES_BYTES:
-            self._add_choice(menu, _size_name(size_bytes), self.value._replace(size_bytes=size_bytes))
-        menu.popup(self.mapToGlobal(self.rect().bottomLeft()))
-
-    def _add_choice(self, menu: QMenu, name: str, scope: TraceScope) -> None:
-        action = menu.addAction(name, partial(self.choose, scope))
-        action.setCheckable(True)
-        action.setChecked(scope == self.value)
 
 
 def _size_name(size_bytes: int | None) -> str:

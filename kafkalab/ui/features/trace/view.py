@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Final
+from typing import Final, TypeVar
 
 from PySide6.QtCore import QAbstractItemModel, QPoint, Qt
 from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
@@ -13,7 +14,7 @@ from PySide6.QtWidgets import QLineEdit, QMenu, QProgressBar, QWidget
 from kafkalab.analysis.trace.results import LONGER_VALUES_MAX, VALUE_LENGTH_MAX, TraceSubject
 from kafkalab.analysis.trace.wording import limit_sentence
 from kafkalab.records.record import RecordSource
-from kafkalab.ui.features.trace.ledger_rows import LedgerRows
+from kafkalab.ui.features.trace.ledger_rows import ORDERS, LedgerRows
 from kafkalab.ui.features.trace.pane import ChosenRecord
 from kafkalab.ui.features.trace.picture import TracePicture
 from kafkalab.ui.features.trace.rows import dead_letter_banner, rows_of, summary
@@ -45,6 +46,7 @@ PROGRESS_STEPS: Final = 1000
 PROBLEMS_SHOWN: Final = 2
 FIELDS_MAX: Final = 20
 WHOLE_LEDGER: Final = CountOf("", Scope())
+T = TypeVar("T")
 
 
 class TraceView(StageView):
@@ -74,6 +76,7 @@ class TraceView(StageView):
         self.search.setProperty("find", True)
         self.search.setFixedWidth(200)
         self.field = LinkLabel("")
+        self.order = LinkLabel("")
         self.records = LinkLabel(tr("Show in Records"))
         self.log = LinkLabel(tr("Show in the log"))
         self.requests = LinkLabel(tr("Show requests"))
@@ -84,11 +87,10 @@ class TraceView(StageView):
         self.progress.setFixedSize(100, 8)
         self.cancel, self.again = LinkLabel(tr("Cancel")), LinkLabel(tr("Search again"))
         self.warning = label("", "warn", selectable=True, wrap=True)
-        self.warning.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 8)
-        self.warning.setMinimumWidth(1)
         self.caveat = label(tr("An attached cluster reports only committed offsets, not writers or fetches."), "muted", wrap=True)
-        self.caveat.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 8)
-        self.caveat.setMinimumWidth(1)
+        for footnote in (self.warning, self.caveat):
+            footnote.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 8)
+            footnote.setMinimumWidth(1)
         self.suggestions, suggested = [LinkLabel("") for _ in range(LONGER_VALUES_MAX)], QWidget()
         vbox(*self.suggestions, on=suggested, margins=0)
         self.empty, self._results = EmptyState("", extra=suggested), QWidget()
@@ -96,6 +98,7 @@ class TraceView(StageView):
         bar = hbox(
             self.search,
             self.field,
+            self.order,
             *([] if self.scope is None else [self.scope]),
             (self.note, 1),
             self.progress,
@@ -114,8 +117,10 @@ class TraceView(StageView):
 
         self.search.returnPressed.connect(self._trace_typed_value)
         self.field.clicked.connect(self._open_fields)
-        if self.scope is not None:
-            self.scope.chosen.connect(self.reload)
+        self.order.clicked.connect(lambda: _offer(self.order, self._ledger.order, self._ledger.sort, {name: tr(name) for name in ORDERS}))
+        if (scope := self.scope) is not None:
+            scope.clicked.connect(lambda: _offer(scope, scope.value, scope.choose, *scope.choices()))
+            scope.chosen.connect(self.reload)
         self.cancel.clicked.connect(self._cancel)
         self.again.clicked.connect(self.reload)
         for index, link in enumerate(self.suggestions):
@@ -255,6 +260,7 @@ class TraceView(StageView):
         self._fields |= dict.fromkeys(path.rpartition(".")[2] for record in trace.records for path in record.matches if '"' not in path)
         field = trace.subject.field
         self.field.setText(caption((tr("in {field}").format(field=short_name(field)) if field else tr("in any field")) + " ▾"))
+        self.order.setText(tr("Sort: {column}").format(column=tr(self._ledger.order)) + " ▾")
         self.progress.setValue(PROGRESS_STEPS * trace.searched // max(trace.total, 1))
         self.empty.set_sentence(self._why_empty())
         for link, value in zip(self.suggestions, trace.longer_values, strict=False):
@@ -263,6 +269,7 @@ class TraceView(StageView):
         for widget, is_shown in (
             *((link, index < len(trace.longer_values)) for index, link in enumerate(self.suggestions)),
             (self.field, self._fields),
+            (self.order, self.count is not None and len(rows) > 1),
             (self.progress, trace.is_searching),
             (self.cancel, trace.is_searching),
             (self.again, not trace.is_searching and (self._is_canceled or may_change)),
@@ -380,13 +387,8 @@ class TraceView(StageView):
     # --- menus ---------------------------------------------------------------------------------
 
     def _open_fields(self) -> None:
-        menu = QMenu(self)
-        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for name in ("", *sorted(self._fields)[:FIELDS_MAX]):
-            action = menu.addAction(caption(short_name(name) or tr("Any field")), partial(self.trace, TraceSubject(self.value, name)))
-            action.setCheckable(True)
-            action.setChecked(name == self.feed.trace.subject.field)
-        menu.popup(self.field.mapToGlobal(self.field.rect().bottomLeft()))
+        names = {TraceSubject(self.value, name): short_name(name) or tr("Any field") for name in ("", *sorted(self._fields)[:FIELDS_MAX])}
+        _offer(self.field, self.feed.trace.subject, self.trace, names)
 
     def _open_record_menu(self, position: QPoint) -> None:
         context, row = self._context, self.picture.chosen
@@ -424,3 +426,16 @@ class TraceView(StageView):
             self.picture.choose(0)
         else:
             super().keyPressEvent(event)
+
+
+def _offer(link: QWidget, current: T, choose: Callable[[T], object], *groups: Mapping[T, str]) -> None:
+    """Open a menu of named values below a link."""
+    menu = QMenu(link)
+    menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    for names in groups:
+        for value, name in names.items():
+            action = menu.addAction(caption(name), partial(choose, value))
+            action.setCheckable(True)
+            action.setChecked(value == current)
+        menu.addSeparator()
+    menu.popup(link.mapToGlobal(link.rect().bottomLeft()))
