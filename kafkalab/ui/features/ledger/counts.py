@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
+from PySide6.QtGui import QFontMetrics, QFontMetricsF
 from PySide6.QtWidgets import QSizePolicy
 
 from kafkalab.engine.telemetry.events import OffsetsReset
@@ -30,7 +31,7 @@ from kafkalab.ui.shell.parts.stage import CLIENT, GROUP, TOPIC
 from kafkalab.ui.shell.parts.stage_view import StageView
 from kafkalab.ui.shell.services.requests import show_requests, term
 from kafkalab.ui.shell.services.trace import show_trace
-from kafkalab.ui.theme.plain_text import caption, visible_lines
+from kafkalab.ui.theme.plain_text import caption, visible, visible_lines
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel
 from kafkalab.ui.widgets.boxes import hbox
 
@@ -57,8 +58,9 @@ class LedgerLine(StageView):
         for kind, link in self.links.items():
             link.setProperty("tone", _LINKED[kind].tone.value)
             link.clicked.connect(partial(self._open, kind))
+        self._shorter: list[str] = []
         # The acknowledged count keeps growing, so it comes last, where it moves no link.
-        self.verdict = ElidedLabel("", "muted")
+        self.verdict = ElidedLabel("", "muted", self._fit_verdict)
         hbox(self.everything, *self.links.values(), (self.verdict, 1), on=self, margins=0, spacing=14)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.hide()
@@ -91,15 +93,25 @@ class LedgerLine(StageView):
         acknowledged = counts["acknowledged"]
         limits = limit_words(sorted({limit for kind in ("acknowledged", *_PROBLEMS) for limit in counts[kind].limits}))
         parts = [_words(COUNTS["acknowledged"], acknowledged)] if acknowledged.value else []
+        whole, brief = self._conclusion(scope, counts, is_limited=bool(limits))
+        self._shorter = [" · ".join((*parts, brief)), brief] if brief else []
+        self.verdict.set_text(" · ".join(filter(None, (*parts, whole))), "\n".join(limits))
+
+    def _conclusion(self, scope: Scope, counts: dict[str, Count], *, is_limited: bool) -> tuple[str, str]:
+        """Return what the counts do not say, in full and in brief."""
         if not self._context.hides_diagnoses and (skips := skips_in(self._context.cluster, scope)):
-            parts.append(uncounted_words(skips))
-        elif not any(counts[kind].value for kind in _PROBLEMS):
-            clean = tr("no records lost, duplicated, reordered or skipped")
-            if self._has_reset_forward(scope):
-                # The ledger does not count a skipped record that the group had fetched.
-                clean = tr("no records lost, duplicated or reordered")
-            parts.append(tr("no problems found, but the counts may be incomplete") if limits else clean)
-        self.verdict.set_text(" · ".join(parts), "\n".join(limits))
+            return uncounted_words(skips), tr("skips in Findings")
+        if any(counts[kind].value for kind in _PROBLEMS):
+            return "", ""
+        if is_limited:
+            return tr("no problems found, but the counts may be incomplete"), tr("may be incomplete")
+        if self._has_reset_forward(scope):
+            # The ledger does not count a skipped record that the group had fetched.
+            return tr("no records lost, duplicated or reordered"), tr("none lost")
+        return tr("no records lost, duplicated, reordered or skipped"), tr("none lost")
+
+    def _fit_verdict(self, text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+        return next((each for each in (visible(text), *self._shorter) if metrics.horizontalAdvance(each) <= width), "…")
 
     def _has_reset_forward(self, scope: Scope) -> bool:
         cluster = self._context.cluster

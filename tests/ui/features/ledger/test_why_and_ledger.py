@@ -32,6 +32,7 @@ from kafkalab.ui.shell.parts.stage import CLUSTER
 from kafkalab.ui.shell.services.requests import REQUESTS
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.accessibility import obstacles
+from tests.support.window.clicks import click_in_menu
 from tests.support.window.findings import first_about
 from tests.support.window.pictures import failover_of
 from tests.support.window.rewinding import feed, hand_fed_window
@@ -343,3 +344,25 @@ def test_the_ledger_does_not_deny_skips_after_an_offset_was_moved_forward(window
     assert "skipped" not in verdict.whole_text()
     window.show_link(Link.topic("payments"))
     assert "skipped" in verdict.whole_text()
+
+
+@pytest.mark.parametrize("link", [Link.topic("orders"), Link.application(PRODUCER)], ids=["topic", "application"])
+def test_a_verdict_without_room_is_reworded_instead_of_cut(window: MainWindow, link: Link) -> None:
+    window.show_link(link)
+    lose(window, 0)
+    verdict = window.findChild(LedgerLine).verdict
+    for expected in ("100 acknowledged · none lost", "none lost"):
+        verdict.resize(verdict.fontMetrics().horizontalAdvance(expected) + 10, verdict.height())
+        assert verdict.text() == expected
+        assert verdict.toolTip() == verdict.whole_text()
+
+
+def test_the_ledgers_rows_are_sorted_and_keep_their_selection(window: MainWindow) -> None:
+    repeat(window)
+    window.context.show_page(TRACE)
+    view = window.context.content(TRACE)
+    view.picture.choose(0)
+    view.order.click()
+    click_in_menu("Partition")
+    assert [row.record.offset for row in view.picture.rows] == [8, 9]
+    assert view.picture.chosen.record.offset == 9
