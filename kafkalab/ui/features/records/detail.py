@@ -23,7 +23,7 @@ from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, forma
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import ElidedLabel, FlowLayout, label, set_role
-from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.boxes import hbox, vbox
 from kafkalab.ui.widgets.hex_view import HexView
 
 VALUE, KEY, HEADERS, BATCH = range(4)
@@ -109,8 +109,7 @@ class RecordDetail(QWidget):
         self._show_part()
 
     def _choices(self, role: str, *texts: str) -> tuple[QButtonGroup, QHBoxLayout]:
-        group, row = QButtonGroup(self), QHBoxLayout()
-        row.setSpacing(3)
+        group = QButtonGroup(self)
         for number, text in enumerate(texts):
             button = QPushButton(text)
             button.setProperty("role", role)
@@ -118,8 +117,7 @@ class RecordDetail(QWidget):
             button.setAutoDefault(False)
             button.setChecked(number == 0)
             group.addButton(button, number)
-            row.addWidget(button)
-        return group, row
+        return group, hbox(*group.buttons(), spacing=3)
 
     def _set_display_format(self, form: int) -> None:
         self._form = form

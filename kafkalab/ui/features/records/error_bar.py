@@ -16,7 +16,7 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING
-from kafkalab.ui.widgets.basic import FlowLayout, label
+from kafkalab.ui.widgets.basic import FlowLayout, label, segment_button
 from kafkalab.ui.widgets.boxes import vbox
 
 RECOUNT_PAUSE_MS: Final = 2_000
@@ -79,9 +79,7 @@ class ErrorBar(QWidget):
         self._mark_chosen()
 
     def _add_button(self) -> None:
-        button = QPushButton(autoDefault=False)
-        button.setCheckable(True)
-        button.setProperty("role", "segment")
+        button = segment_button("")
         index = len(self.buttons)
         button.clicked.connect(lambda is_on: self._choose(self._conditions[index] if is_on else ""))
         self.buttons.append(button)

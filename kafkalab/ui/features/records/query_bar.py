@@ -9,7 +9,7 @@ import time
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QPushButton, QWidget
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import RecordQuery, Start
@@ -24,7 +24,7 @@ from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import Chooser, label
-from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.boxes import hbox, vbox
 from kafkalab.ui.widgets.format_chooser import FormatChooser
 
 TYPING_PAUSE_MS: Final = 350
@@ -93,23 +93,10 @@ class QueryBar(QWidget):
             chooser.chosen.connect(self.changed)
 
         export, more = self._buttons()
-        column = vbox(on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=6)
-        for widgets in (
-            (self.partitions, self.latest, self.starts, self.position, export, more),
-            (
-                self.search,
-                self.filters,
-                label(tr("key"), "muted"),
-                self.key_format,
-                label(tr("value"), "muted"),
-                self.value_format,
-                self.live,
-            ),
-        ):
-            row = QHBoxLayout()
-            column.addLayout(row)
-            for widget in widgets:
-                row.addWidget(widget, int(isinstance(widget, QLineEdit)))
+        where = hbox(self.partitions, self.latest, self.starts, (self.position, 1), export, more)
+        formats = label(tr("key"), "muted"), self.key_format, label(tr("value"), "muted"), self.value_format
+        what = hbox((self.search, 1), self.filters, *formats, self.live)
+        vbox(where, what, on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=6)
         for widget in (self.partitions, more):
             widget.setHidden(is_metadata_log)
         self.live.setVisible(context.has_cluster)

@@ -10,7 +10,7 @@ from itertools import chain, islice
 from pathlib import Path
 from typing import Final, cast
 
-from PySide6.QtCore import QObject, Qt, Signal, SignalInstance
+from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
@@ -126,7 +126,8 @@ class SelectedRecord(QObject):
         if self._records.listing is not None and self._records.listing.query.is_latest:
             menu.addAction(tr("Show this key's history"), partial(self._with_detail, self._show_history))
             chosen = self.history_chosen
-        menu.addAction(tr("Show only records with this key"), partial(self._filter_by_key, chosen))
+        filter_by_key = partial(self._with_detail, lambda detail: chosen.emit(_key_condition(detail)))
+        menu.addAction(tr("Show only records with this key"), filter_by_key)
         menu.addAction(tr("Browse partition from this offset"), partial(self._with_detail, self._show_partition))
         menu.addSeparator()
         menu.addAction(tr("Copy key"), partial(self._copy_text, "key"))
@@ -214,9 +215,6 @@ class SelectedRecord(QObject):
     def _copy_text(self, side: str) -> None:
         if self._number is not None and self._records.listing is not None:
             self._records.listing.ask("text", self._number, side, then=_copy)
-
-    def _filter_by_key(self, chosen: SignalInstance) -> None:
-        self._with_detail(lambda detail: chosen.emit(_key_condition(detail)))
 
     def _show_history(self, detail: Detail) -> None:
         """A trace matches short texts, so the history of any other key is a search in this topic."""

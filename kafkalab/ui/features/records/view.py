@@ -71,7 +71,10 @@ class RecordsView(StageView):
         self.progress.setAccessibleName(tr("Progress"))
         self.progress.setFixedSize(100, 8)
         self.stop, self.rest, self.again = LinkLabel(tr("Stop")), LinkLabel(tr("Read all")), LinkLabel(tr("Reload"))
-        self._lay_out()
+        set_background(self, "stage")
+        margins = DOCK_PADDING, 4, DOCK_PADDING, 4
+        foot = hbox((self.summary, 1), self.progress, self.stop, self.rest, self.again, margins=margins, spacing=14)
+        vbox(self.bar, self.errors, self.message, hairline(), (self.table, 1), hairline(), foot, on=self, margins=0, spacing=0)
 
         self.stop.clicked.connect(lambda: self.records.want(0))
         self.rest.clicked.connect(lambda: self.records.want(ALL_ROWS))
@@ -86,16 +89,6 @@ class RecordsView(StageView):
         context.selection.changed.connect(self._on_selection_changed)
         context.player.pace_changed.connect(self._follow_playback)
         self.bar.follow(context.selection.link)
-
-    def _lay_out(self) -> None:
-        set_background(self, "stage")
-        foot = hbox(margins=(DOCK_PADDING, 4, DOCK_PADDING, 4), spacing=14)
-        for widget in (self.summary, self.progress, self.stop, self.rest, self.again):
-            foot.addWidget(widget, int(widget is self.summary))
-        column = vbox(on=self, margins=0, spacing=0)
-        for part in (self.bar, self.errors, self.message, hairline(), self.table, hairline()):
-            column.addWidget(part, int(part is self.table))
-        column.addLayout(foot)
 
     def refresh(self) -> None:
         super().refresh()
