@@ -3631,6 +3631,10 @@
       <translation>{duration} 뒤에 커밋함</translation>
     </message>
     <message>
+      <source>offset is past it, fetch unknown</source>
+      <translation>오프셋이 지나감, 페치 여부 알 수 없음</translation>
+    </message>
+    <message>
       <source>committed</source>
       <comment>a record's offset</comment>
       <translation>커밋함</translation>

@@ -16,16 +16,28 @@
       <translation>영향을 받은 레코드를 추적 페이지에 표시합니다</translation>
     </message>
     <message>
-      <source>no records lost, duplicated, reordered or skipped</source>
-      <translation>유실, 중복, 순서 바뀜, 건너뜀 없음</translation>
+      <source>skips in Findings</source>
+      <translation>건너뜀: 진단 결과 참조</translation>
+    </message>
+    <message>
+      <source>no problems found, but the counts may be incomplete</source>
+      <translation>발견된 문제는 없지만 집계가 불완전할 수 있음</translation>
+    </message>
+    <message>
+      <source>may be incomplete</source>
+      <translation>집계가 불완전할 수 있음</translation>
     </message>
     <message>
       <source>no records lost, duplicated or reordered</source>
       <translation>유실, 중복, 순서 바뀜 없음</translation>
     </message>
     <message>
-      <source>no problems found, but the counts may be incomplete</source>
-      <translation>발견된 문제는 없지만 집계가 불완전할 수 있음</translation>
+      <source>none lost</source>
+      <translation>유실 없음</translation>
+    </message>
+    <message>
+      <source>no records lost, duplicated, reordered or skipped</source>
+      <translation>유실, 중복, 순서 바뀜, 건너뜀 없음</translation>
     </message>
   </context>
 </TS>

@@ -58,18 +58,6 @@
   <context>
     <name>kafkalab/ui/features/trace/ledger_rows.py</name>
     <message>
-      <source>{count} {outcome}</source>
-      <translation>{outcome} {count}</translation>
-    </message>
-    <message>
-      <source>key</source>
-      <translation>키</translation>
-    </message>
-    <message>
-      <source>value</source>
-      <translation>값</translation>
-    </message>
-    <message>
       <source>Time</source>
       <translation>시각</translation>
     </message>
@@ -82,16 +70,28 @@
       <translation>파티션</translation>
     </message>
     <message>
-      <source>Offsets</source>
-      <translation>오프셋</translation>
-    </message>
-    <message>
       <source>Records</source>
       <translation>레코드</translation>
     </message>
     <message>
       <source>Application</source>
       <translation>애플리케이션</translation>
+    </message>
+    <message>
+      <source>{count} {outcome}</source>
+      <translation>{outcome} {count}</translation>
+    </message>
+    <message>
+      <source>key</source>
+      <translation>키</translation>
+    </message>
+    <message>
+      <source>value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
     </message>
     <message>
       <source>Group</source>
@@ -384,6 +384,10 @@
     <message>
       <source>in any field</source>
       <translation>모든 필드에서</translation>
+    </message>
+    <message>
+      <source>Sort: {column}</source>
+      <translation>정렬: {column}</translation>
     </message>
     <message>
       <source>Searching the captured requests…</source>
