@@ -159,6 +159,9 @@ class PathPicture(QWidget):
         width = min(self.width() * TWO_LINES.width_share, TWO_LINES.width_max) * (0.8 if self._size is TWO_LINES else 0.6)
         margin = ROW_GAP * (2 if self._size is TWO_LINES else 1)
         has_reads, has_writes = bool(self.route.reads), bool(self.route.writes)
+        if not (has_reads and has_writes):
+            name_width = text_width(self.route.middle.name, ui_font(FONT_PROSE_PX, semibold=True)) + 24
+            width = min(max(width, name_width), self.width() * 0.4)
         share = 0.5 if has_reads == has_writes else 0.75 if has_reads else 0.25
         return QRectF(self.width() * share - width / 2, (TOP + self.height() - margin - TWO_LINES.height) / 2, width, TWO_LINES.height)
 
