@@ -137,7 +137,7 @@ class DesktopApp(Session):
         if enabled:
             self.gateway.start_workload()
         elif enabled is None and is_on_by_default and not is_of_kafka(folder_of(options)):
-            self.gateway.start_workload_if_unused()
+            self.gateway.change_traffic("start_workload_if_unused", tr("Start the demo traffic"), RemoteWorkload.start_if_unused)
 
     def _cluster_started(self, result: CommandResult) -> None:
         if self._closing is not None:

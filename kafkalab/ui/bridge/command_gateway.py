@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import logging
 import sys
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -33,13 +33,13 @@ from kafkalab.ui.model.core.links import Link
 if TYPE_CHECKING:
     from kafkalab.lab.interface import ClusterInterface
     from kafkalab.ui.model.core.entities import Topic
-    from kafkalab.workload.status import ClientState, WorkloadStatus
+    from kafkalab.workload.remote import RemoteWorkload
+    from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
 
 Value = TypeVar("Value")
 
-RESET_DEMO: Final = "reset_demo"
 WORKERS: Final = 8
 """The maximum number of commands that can run at the same time. Commands run concurrently so that a slow controlled shutdown does not block
 the others.
@@ -68,45 +68,6 @@ class Host(Protocol):
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
         """Return each listener's advertised address, along with the machines that can connect to it."""
-
-
-class Traffic(Protocol):
-    """The demo traffic interface, implemented by ``workload.traffic.Workload``."""
-
-    @property
-    def is_running(self) -> bool:
-        """Whether the demo traffic is running."""
-
-    def start(self) -> None:
-        """Start the demo clients."""
-
-    def start_if_unused(self) -> None:
-        """Start the demo clients, unless the cluster already has user data."""
-
-    def stop(self) -> None:
-        """Stop the clients."""
-
-    def close(self) -> object:
-        """Stop the demo traffic and wait for its clients to close."""
-
-    def set_rate(self, rate_per_s: float) -> None:
-        """Set the target rate, in records per second."""
-
-    def set_acks(self, acks: str) -> None:
-        """Set the producer's ``acks``."""
-
-    def set_client_state(self, client_id: str, state: ClientState) -> None:
-        """Stop, crash or restart one client."""
-
-    def status(self) -> WorkloadStatus | None:
-        """Return the state and counters of the demo traffic generator."""
-
-
-class ResettableTraffic(Traffic, Protocol):
-    """Demo traffic whose status has ``can_reset`` set."""
-
-    def reset(self, added_groups: Collection[str], added_clients: Collection[str]) -> None:
-        """Restore the first screen."""
 
 
 class Reversal(NamedTuple):
@@ -176,7 +137,7 @@ class CommandGateway(QObject):
     def __init__(
         self,
         host: Host,
-        traffic_factory: Callable[[str], Traffic] | None = None,
+        traffic_factory: Callable[[str], RemoteWorkload] | None = None,
         parent: QObject | None = None,
         *,
         node_name: Callable[[int], str] = lambda node_id: f"node {node_id}",
@@ -185,7 +146,7 @@ class CommandGateway(QObject):
         self._host = host
         self._traffic_factory = traffic_factory
         self._node_name = node_name
-        self._traffic: Traffic | None = None
+        self._traffic: RemoteWorkload | None = None
         self._workers = ThreadPoolExecutor(WORKERS, thread_name_prefix="kafkalab-command")
         self._number = 0
         self._under_way: dict[int, SubmittedCommand] = {}
@@ -256,51 +217,35 @@ class CommandGateway(QObject):
 
     # --- traffic -------------------------------------------------------------------------------
 
+    def change_traffic(
+        self, name: str, text: str, change: Callable[[RemoteWorkload], object], reversal: Reversal | None = None
+    ) -> SubmittedCommand:
+        """Run ``change`` on the demo traffic, as a command with this name and display text."""
+        return self._run(name, Link.cluster(), text, lambda: change(self._ensure_traffic()), reversal=reversal)
+
     def start_workload(self) -> SubmittedCommand:
         """Start the demo traffic: a producer and two consumer groups."""
         reversal = self._switch_reversal(True)
-        return self._change_traffic("start_workload", tr("Start the demo traffic"), lambda traffic: traffic.start(), reversal)
-
-    def start_workload_if_unused(self) -> SubmittedCommand:
-        """Start the demo traffic unless the cluster has user data."""
-        text = tr("Start the demo traffic")
-        return self._run("start_workload", Link.cluster(), text, lambda: self._ensure_traffic().start_if_unused(), variant="if unused")
+        return self.change_traffic("start_workload", tr("Start the demo traffic"), lambda traffic: traffic.start(), reversal)
 
     def stop_workload(self) -> SubmittedCommand:
         """Stop the demo traffic."""
         reversal = self._switch_reversal(False)
-        return self._change_traffic("stop_workload", tr("Stop the demo traffic"), lambda traffic: traffic.stop(), reversal)
+        return self.change_traffic("stop_workload", tr("Stop the demo traffic"), lambda traffic: traffic.stop(), reversal)
 
     def set_workload_rate(self, records_per_s: float) -> SubmittedCommand:
         """Set the target rate, in records per second."""
         reversal = self._setting_reversal(self.set_workload_rate, "rate_per_s", tr("Demo traffic rate"), records_per_s)
         text = tr("Change the demo traffic rate")
         with self.allowing_repeats():
-            return self._change_traffic("set_workload_rate", text, lambda traffic: traffic.set_rate(records_per_s), reversal)
+            return self.change_traffic("set_workload_rate", text, lambda traffic: traffic.set_rate(records_per_s), reversal)
 
     def set_workload_acks(self, acks: str) -> SubmittedCommand:
         """Set ``acks``: ``0``, ``1`` or ``all``."""
         reversal = self._setting_reversal(self.set_workload_acks, "acks", "acks", acks)
         text = tr("Change acks for the demo traffic")
         with self.allowing_repeats():
-            return self._change_traffic("set_workload_acks", text, lambda traffic: traffic.set_acks(acks), reversal)
-
-    def set_demo_client_state(self, client_id: str, state: ClientState, text: str) -> SubmittedCommand:
-        """Stop, crash or restart one of the demo's clients. ``text`` describes the command."""
-        return self._change_traffic("set_demo_client_state", text, lambda traffic: traffic.set_client_state(client_id, state), None)
-
-    def reset_demo(self, added_groups: Collection[str], added_clients: Collection[str]) -> SubmittedCommand:
-        """Restore the first screen. The caller has ended the built-in clients that were added to it."""
-
-        def reset(traffic: Traffic) -> None:
-            cast("ResettableTraffic", traffic).reset(added_groups, added_clients)
-
-        return self._change_traffic(RESET_DEMO, tr("Reset the demo"), reset, None)
-
-    @property
-    def is_resetting_demo(self) -> bool:
-        """Whether :meth:`reset_demo` is under way."""
-        return any(command.name == RESET_DEMO for command in self._under_way.values())
+            return self.change_traffic("set_workload_acks", text, lambda traffic: traffic.set_acks(acks), reversal)
 
     def is_demo_topic(self, topic: Topic | None) -> bool:
         """Whether the demo traffic created this topic."""
@@ -333,10 +278,7 @@ class CommandGateway(QObject):
         subject = Observed(("demo traffic", field), name, lambda: getattr(self.workload_status(), field, None))
         return Reversal(partial(submit, old), partial(submit, new), Expectation.of_value(subject, old, new))
 
-    def _change_traffic(self, name: str, text: str, change: Callable[[Traffic], object], reversal: Reversal | None) -> SubmittedCommand:
-        return self._run(name, Link.cluster(), text, lambda: change(self._ensure_traffic()), reversal=reversal)
-
-    def _ensure_traffic(self) -> Traffic:
+    def _ensure_traffic(self) -> RemoteWorkload:
         if self._traffic is None:
             if self._traffic_factory is None:
                 raise HostError(tr("Demo traffic is not available in this window."))
@@ -378,9 +320,8 @@ class CommandGateway(QObject):
         asked: Call | Several | None = None,
         on_result: Callable[[CommandResult], object] | None = None,
         reversal: Reversal | None = None,
-        variant: str = "",
     ) -> SubmittedCommand:
-        request = asked or (name, text, variant)
+        request = asked or (name, text)
         # A caller that waits for a result can share only one that is still to come.
         first = self._repeats.repeated(request) if on_result is None else self._repeats.running(request)
         if first is not None and not self._allows_repeats:

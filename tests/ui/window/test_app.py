@@ -119,7 +119,7 @@ def test_a_run_over_a_real_cluster(qtbot: QtBot, tmp_path: Path) -> None:
     options = ClusterOptions(data_dir=tmp_path / "data", port=0)
     assert run(options, settings_file=settings_file, on_shown=watch) == 0
     assert seen["start_cluster"] == "done"
-    assert seen["start_workload"] == "done"
+    assert seen["start_workload_if_unused"] == "done"
     assert (seen.get("kill"), seen.get("restart"), seen.get("left")) == ("done", "done", True)
     assert str(seen["notice"]).startswith("Broker 2 is down.")
     timeline = seen["timeline"]
@@ -154,8 +154,7 @@ def test_a_node_that_apache_kafka_left_is_shown_as_it_is_and_not_written_to(
     identity = "version=1\nnode.id=5\ncluster.id=MkU3OEVBNTcwNTJENDM2Qk\n"
     (tmp_path / "kafka-logs" / "meta.properties").write_text(identity)
     asked: list[str] = []
-    for start in ("start_workload", "start_workload_if_unused"):
-        monkeypatch.setattr(CommandGateway, start, lambda _gateway: asked.append("traffic"))
+    monkeypatch.setattr(CommandGateway, "change_traffic", lambda *_: asked.append("traffic"))
 
     def watch(program: DesktopApp) -> None:
         def finished(result: CommandResult) -> None:

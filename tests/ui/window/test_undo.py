@@ -49,7 +49,9 @@ def send(qtbot: QtBot, window: MainWindow) -> Send:
 CHANGES: dict[str, Callable[[MainWindow], object]] = {
     "command": lambda window: window.context.order(call("add_broker")),
     "command with a callback": lambda window: window.gateway.do(call("create_topic", "new"), lambda _: None),
-    "demo client": lambda window: window.gateway.set_demo_client_state("demo-shop", "crashed", "Crash"),
+    "demo client": lambda window: window.gateway.change_traffic(
+        "set_demo_client_state", "Crash", lambda traffic: traffic.set_client_state("demo-shop", "crashed")
+    ),
     "job": lambda window: window.context.jobs.start(lambda _: None, text="Writing…"),
     "dialog": lambda window: FormDialog(window, "Write", "Write").start(window.context.jobs, lambda _: None, "Writing…"),
     "client": lambda window: window.context.services.programs.add([ProgramSpec("p", "producer", "orders", {})], start=False),

@@ -14,7 +14,6 @@ Verb = Literal[
     "add-producer", "add-consumer", "add-group", "add-broker", "add-partition", "add-replica", "remove-replica",
     "start", "stop", "crash", "hang", "resume", "remove", "configure", "more",
     "poll", "commit", "commit-offset", "seek", "join",
-    "demo-rate", "demo-acks",
 ]  # fmt: skip
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final, get_args
 from PySide6.QtCore import QObject, QPoint, Qt, Signal
 from PySide6.QtWidgets import QMenu, QMessageBox, QWidget
 
-from kafkalab.client.built_in_names import MANUAL_CLIENT_ID
+from kafkalab.client.built_in_names import DEMO_APPLICATIONS, MANUAL_CLIENT_ID
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ClientProgram, Kind, ManualStep, Programs, ProgramSpec, ProgramState, free_name
 from kafkalab.ui.features.flow.card_buttons import CardButtons
@@ -143,7 +143,7 @@ class Playground(QObject):
 
     def press(self, press: Press, at: QPoint) -> None:
         """Act on a button. ``at`` is where its menu opens, in screen coordinates."""
-        gateway, topic = self._context.gateway, press.topic or self.topic
+        topic = press.topic or self.topic
         if press.choices:
             menu = self._new_menu()
             self._add_entries(menu, press.choices, at)
@@ -167,22 +167,27 @@ class Playground(QObject):
                 self._step_replicas(1 if press.verb == "add-replica" else -1)
             case "add-broker":
                 self._trigger("broker.add")
-            case "demo-rate":
-                gateway.set_workload_rate(float(press.value))
-            case "demo-acks":
-                gateway.set_workload_acks(press.value)
             case "poll":
                 self._take_step(ManualStep("poll"))
             case "commit-offset":
                 self._ask_offset()
             case "configure" if not press.name and self._manual() is None:
                 self._add_manual({press.setting: press.value})
-            case "start" | "stop" | "crash" if self._programs.named(press.name) is None and self._demo(topic) is not None:
-                text = {"start": tr("Start {name}"), "stop": tr("Stop {name}"), "crash": tr("Crash {name}")}[press.verb]
-                gateway.set_demo_client_state(press.name, _DEMO_STATES[press.verb], text.format(name=press.name))
             case _:
                 if (program := self._programs.named(press.name) if press.name else self._manual()) is not None:
                     self._command(program, press, at)
+                elif press.name in DEMO_APPLICATIONS and self._demo(topic) is not None:
+                    self._command_demo(press)
+
+    def _command_demo(self, press: Press) -> None:
+        gateway = self._context.gateway
+        if press.setting == "rate":
+            gateway.set_workload_rate(float(press.value))
+        elif press.setting == "acks":
+            gateway.set_workload_acks(press.value)
+        elif state := _DEMO_STATES.get(press.verb):
+            text = {"start": tr("Start {name}"), "stop": tr("Stop {name}"), "crash": tr("Crash {name}")}[press.verb].format(name=press.name)
+            gateway.change_traffic("set_demo_client_state", text, lambda traffic: traffic.set_client_state(press.name, state))
 
     def _command(self, program: ClientProgram, press: Press, at: QPoint) -> None:
         programs = self._programs

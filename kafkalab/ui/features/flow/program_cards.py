@@ -114,8 +114,8 @@ class ProgramCards:
     def _demo_producer(self, demo: Demo, client: DemoClient, partition_count: int) -> ClientControls:
         status = demo.status
         name = client.client_id
-        settings = self._buttons.setting(Press("demo-rate", name, "rate"), f"{status.rate_per_s:g}", name)
-        settings += self._buttons.setting(Press("demo-acks", name, "acks"), status.acks, name)
+        settings = self._buttons.setting(Press("configure", name, "rate"), f"{status.rate_per_s:g}", name)
+        settings += self._buttons.setting(Press("configure", name, "acks"), status.acks, name)
         state = ProgramState[client.state.upper()]
         controls = _with_state(self._buttons.for_producer(name, state, settings, is_permanent=True), *plain_state_words(state))
         delivered = _delivery_words(status.acknowledged, status.failed, status.acks)

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from kafkalab.client.built_in_names import DEMO_APPLICATIONS
+from kafkalab.client.built_in_names import FORM_CLIENT_ID, is_built_in
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
-
-FORM_CLIENT_ID: Final = "your-producer"
-"""The client id of the form on the diagram."""
 
 
 def uses_only(spec: ProgramSpec, topic: str) -> bool:
@@ -51,13 +48,13 @@ class Additions:
         return UserData(sorted(writers), sorted(groups))
 
     def _is_own(self, application: str) -> bool:
-        return application in self.client_ids or application == FORM_CLIENT_ID or application in DEMO_APPLICATIONS.values()
+        return application in self.client_ids or application == FORM_CLIENT_ID or is_built_in(application)
 
     def is_own_group(self, cluster: ClusterModel, group: Group) -> bool:
         """Whether the demo or an added client created a group, and no application of the user has used it."""
         users = {name for name, application in cluster.applications.items() if group.group_id in application.groups}
         users.update(map(cluster.application_of, group.members))
-        is_created_here = group.group_id in self.group_ids or not users.isdisjoint(DEMO_APPLICATIONS.values())
+        is_created_here = group.group_id in self.group_ids or any(map(is_built_in, users))
         return is_created_here and all(map(self._is_own, users))
 
 

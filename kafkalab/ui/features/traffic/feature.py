@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from PySide6.QtCore import QObject
 
-from kafkalab.ui.bridge.command_gateway import RESET_DEMO
 from kafkalab.ui.features.traffic.controls import TrafficControls
-from kafkalab.ui.features.traffic.reset import DemoReset
+from kafkalab.ui.features.traffic.reset import RESET_DEMO, DemoReset
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.shell.context import WindowContext
@@ -73,7 +72,8 @@ class SampleTraffic(QObject):
             self._gateway.start_workload()
 
     def _why_no_toggle(self) -> str:
-        if any(command.name in ("start_workload", "stop_workload", RESET_DEMO) for command in self._gateway.under_way):
+        switches = ("start_workload", "start_workload_if_unused", "stop_workload", RESET_DEMO)
+        if any(command.name in switches for command in self._gateway.under_way):
             return tr("The demo traffic is starting or stopping.")
         return "" if self._context.bootstrap else tr("The cluster is still starting.")
 

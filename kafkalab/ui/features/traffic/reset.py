@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QMessageBox
 
-from kafkalab.ui.bridge.command_gateway import RESET_DEMO, CommandResult
+from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.features.traffic.additions import Additions, uses_only
 from kafkalab.ui.features.traffic.leftovers import demo_leftovers
 from kafkalab.ui.language import tr
@@ -20,6 +20,7 @@ from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import warning_box
 
 ACTION: Final = "traffic.reset"
+RESET_DEMO: Final = "reset_demo"
 
 
 class DemoReset(QObject):
@@ -38,8 +39,8 @@ class DemoReset(QObject):
                 menu="Clients",
                 on=[LinkKind.CLUSTER],
                 tip=tr("Restarts nodes, heals links, and recreates the demo topic and its clients. Your own topics and groups stay."),
-                label=lambda: tr("Resetting…") if context.gateway.is_resetting_demo else tr("Reset demo"),
-                why_not=lambda: tr("The demo is being reset.") if context.gateway.is_resetting_demo else "",
+                label=lambda: tr("Resetting…") if self._is_resetting else tr("Reset demo"),
+                why_not=lambda: tr("The demo is being reset.") if self._is_resetting else "",
                 is_offered=self._is_offered,
                 needs="run_traffic",
             )
@@ -51,6 +52,10 @@ class DemoReset(QObject):
         context.gateway.finished.connect(self._command_finished)
         context.installed.connect(lambda: context.services.programs.command_sent.connect(self._note_clients))
 
+    @property
+    def _is_resetting(self) -> bool:
+        return any(command.name == RESET_DEMO for command in self._context.gateway.under_way)
+
     def _page_buttons(self) -> list[str]:
         if self._context.services.programs.has_user_application(self._context.cluster):
             return ["topic.create"]
@@ -61,16 +66,16 @@ class DemoReset(QObject):
         context = self._context
         if context.stage.current != FLOW or not context.registry[ACTION].isVisible():
             return False
-        return context.gateway.is_resetting_demo or context.gateway.is_demo_topic(context.cluster.topics.get(flow_page(context).topic))
+        return self._is_resetting or context.gateway.is_demo_topic(context.cluster.topics.get(flow_page(context).topic))
 
     def _leftovers(self) -> set[Link]:
         context = self._context
-        if not context.is_past and (context.gateway.workload_running or context.gateway.is_resetting_demo):
+        if not context.is_past and (context.gateway.workload_running or self._is_resetting):
             return set()
         return demo_leftovers(context.cluster, self._topic) - context.findings.marks.keys()
 
     def _is_offered(self) -> bool:
-        return bool(self._topic) or self._context.gateway.is_resetting_demo
+        return bool(self._topic) or self._is_resetting
 
     def _find_topic(self) -> None:
         context = self._context
@@ -80,7 +85,7 @@ class DemoReset(QObject):
             return
         found = context.gateway.find_demo_topic(topics)
         # After a reset, the demo runs for a moment before its new topic exists.
-        if found != self._topic and (found or not (status.running or context.gateway.is_resetting_demo)):
+        if found != self._topic and (found or not (status.running or self._is_resetting)):
             self._topic = found
             context.registry.refresh()
             context.stage.refresh_requested.emit()
@@ -126,7 +131,9 @@ class DemoReset(QObject):
         flow = flow_page(context)
         flow.stop_following()
         flow.show_topic(self._topic)
-        context.gateway.reset_demo(frozenset(self._additions.group_ids), frozenset(self._additions.client_ids))
+        groups = frozenset(self._additions.group_ids)
+        clients = frozenset(self._additions.client_ids)
+        context.gateway.change_traffic(RESET_DEMO, tr("Reset the demo"), lambda traffic: traffic.reset(groups, clients))
 
     def _command_finished(self, result: CommandResult) -> None:
         if result.command.name == RESET_DEMO and result.ok:

@@ -113,7 +113,7 @@ def test_the_reset_asks_only_about_the_users_records_and_removes_what_was_added(
         assert window.context.services.is_disposable_group(cluster.groups["readers"])
         assert not window.context.services.is_disposable_group(Group("audit"))
         user.trigger("traffic.reset")
-        assert gateway.is_resetting_demo
+        assert "reset_demo" in [command.name for command in gateway.under_way]
         yield lambda: is_fresh(second_id) and cluster.groups.keys() == {"demo-billing", "demo-analytics"}
         assert not window.context.services.programs.all
         assert cluster.topics[TOPIC].colour == first_color
