@@ -11,7 +11,7 @@ import pytest
 from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt
 from PySide6.QtGui import QColor, QImage
 from PySide6.QtTest import QAbstractItemModelTester
-from PySide6.QtWidgets import QApplication, QCheckBox, QStyleOptionHeader, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QApplication, QCheckBox, QSpinBox, QStyleOptionHeader, QVBoxLayout, QWidget
 from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
@@ -173,8 +173,8 @@ def test_a_rate_is_applied_when_the_slider_rests(qtbot: QtBot, registry: ActionR
     controls = TrafficControls(registry)
     qtbot.addWidget(controls)
     with qtbot.waitSignal(controls.rate_wanted) as asked:
-        controls.set_rate(300)
-        controls.set_rate(400)
+        controls.findChild(QSpinBox).setValue(300)
+        controls.findChild(QSpinBox).setValue(400)
     assert asked.args == [400.0]
 
 

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QDockWidget, QLabel, QLineEdit, QMes
 from pytestqt.qtbot import QtBot
 
 from kafkalab import __version__
-from kafkalab.engine.telemetry.levels import ConnectionKey, SegmentFacts, SegmentsKey, SegmentsLevel
+from kafkalab.engine.telemetry.levels import SegmentFacts, SegmentsKey, SegmentsLevel
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
 from kafkalab.ui.features.topics.topic_dialogs import CreateTopicDialog
@@ -402,28 +402,11 @@ def test_the_demo_traffic_is_switched_and_set(qtbot: QtBot, window: MainWindow, 
     assert gateway.workload_running
     assert window.registry["traffic.toggle"].text() == "Stop demo traffic"
     window.registry["traffic.settings"].trigger()
-    _asked(qtbot, gateway, lambda: window.inspector.findChild(TrafficControls).acks_wanted.emit("1"))
+    _asked(qtbot, gateway, lambda: window.findChild(TrafficControls).acks_wanted.emit("1"))
     status = gateway.workload_status()
     assert isinstance(status, NotingTraffic) and status.acks == "1"
     _asked(qtbot, gateway, window.registry["traffic.toggle"].trigger)
     assert not gateway.workload_running
-
-
-def test_only_the_sample_producer_has_the_samples_controls(
-    qtbot: QtBot, window: MainWindow, gateway: CommandGateway, model: ClusterModel
-) -> None:
-    _asked(qtbot, gateway, window.registry["traffic.toggle"].trigger)
-    sample = next(client for client in model.clients.values() if client.kind == "producer")
-    own = replace(
-        next(connection for connection in model.connections.values() if connection.client_key == sample.key).level, client_id="my-shop"
-    )
-    model.apply([], {ConnectionKey(1, 9_999): own}, 0, model.now_ms)
-    window.selection.select(sample.link)
-    assert not window.inspector.findChild(TrafficControls).isHidden()
-    window.selection.select(Link.client("c:my-shop"))
-    assert model.clients["c:my-shop"].kind == "producer" and window.inspector.findChild(TrafficControls).isHidden()
-    window.selection.select(Link.group("billing"))
-    assert window.inspector.findChild(TrafficControls).isHidden()
 
 
 def test_the_bootstrap_address_is_copied(qtbot: QtBot, window: MainWindow) -> None:

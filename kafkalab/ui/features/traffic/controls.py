@@ -41,7 +41,7 @@ def step_of(rate: float) -> int:
 
 
 class TrafficControls(QWidget):
-    """The controls for demo traffic, used in both the inspector and the dialog."""
+    """The content of the *Demo traffic* dialog."""
 
     rate_wanted = Signal(float)
     acks_wanted = Signal(str)
@@ -116,10 +116,6 @@ class TrafficControls(QWidget):
         problem = tr_message(status.stop_reason or status.last_error)
         self._error.setText(problem)
         self._error.setVisible(bool(problem))
-
-    def set_rate(self, rate: int) -> None:
-        """Update the controls to show the given rate."""
-        self._rate.setValue(rate)
 
     def _on_slider_moved(self, step: int) -> None:
         with QSignalBlocker(self._rate):

@@ -1,4 +1,4 @@
-"""Adds the actions and controls for demo traffic. The controls appear in the inspector and in a dialog."""
+"""Adds the actions and the dialog for demo traffic."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from PySide6.QtCore import QObject
 from kafkalab.ui.features.traffic.controls import TrafficControls
 from kafkalab.ui.features.traffic.reset import RESET_DEMO, DemoReset
 from kafkalab.ui.language import tr, tr_message
-from kafkalab.ui.model.core.links import Link, LinkKind
+from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.stage import CLIENTS
 from kafkalab.ui.widgets.actions import Action
@@ -21,7 +21,7 @@ def install(context: WindowContext) -> None:
 
 
 class SampleTraffic(QObject):
-    """Shows the demo traffic controls in the inspector while the demo producer is selected."""
+    """Starts and stops the demo traffic, and says why if it stops by itself."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context)
@@ -57,10 +57,7 @@ class SampleTraffic(QObject):
             ),
         )
         self._stop_reason = ""
-        self.controls = self._make_controls()
         self._dialog: tuple[FormDialog, TrafficControls] | None = None
-        context.inspector.add_extra(self.controls)
-        context.selection.changed.connect(self._refresh)
         context.changed.connect(self._refresh)
         context.notice_handlers["start_workload"] = lambda _: self._start()
 
@@ -80,36 +77,23 @@ class SampleTraffic(QObject):
     def _why_no_start(self) -> str:
         return tr("The demo traffic is already running.") if self._gateway.workload_running else self._why_no_toggle()
 
-    def _is_producer(self, link: Link, client_id: str) -> bool:
-        cluster = self._context.cluster
-        if link.kind is LinkKind.APPLICATION:
-            return link.name in cluster.applications and client_id in cluster.applications[link.name].client_ids
-        client = cluster.clients.get(link.name) if link.kind is LinkKind.CLIENT else None
-        return client is not None and client.kind == "producer" and client.client_ids == {client_id}
-
     def _refresh(self) -> None:
-        status, link = self._gateway.workload_status(), self._context.selection.link
+        status = self._gateway.workload_status()
         if status is not None and status.stop_reason != self._stop_reason:
             self._stop_reason = status.stop_reason
             self._context.registry.refresh()
             if status.stop_reason:
                 self._context.tell(tr_message(status.stop_reason))
-        is_sample = link is not None and status is not None and self._is_producer(link, status.client_id)
-        self.controls.setVisible(is_sample and self._gateway.workload_running and not self._context.is_past)
-        if is_sample:
-            self.controls.show_status(status)
         if self._dialog is not None and self._dialog[0].isVisible():
             self._dialog[1].show_status(status)
 
-    def _make_controls(self) -> TrafficControls:
-        controls = TrafficControls(self._context.registry)
-        controls.rate_wanted.connect(self._gateway.set_workload_rate)
-        controls.acks_wanted.connect(self._gateway.set_workload_acks)
-        return controls
-
     def _open_dialog(self) -> None:
         if self._dialog is None:
-            dialog, controls = self._dialog = FormDialog(self._context.window, tr("Demo traffic"), is_kept=True), self._make_controls()
+            dialog = FormDialog(self._context.window, tr("Demo traffic"), is_kept=True)
+            controls = TrafficControls(self._context.registry)
+            self._dialog = (dialog, controls)
+            controls.rate_wanted.connect(self._gateway.set_workload_rate)
+            controls.acks_wanted.connect(self._gateway.set_workload_acks)
             controls.setFixedWidth(380)
             dialog.body.addWidget(controls)
             controls.setFocus()
