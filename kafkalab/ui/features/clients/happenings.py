@@ -22,7 +22,7 @@ from kafkalab.ui.model.diagnoses.error_rules import error_words
 from kafkalab.ui.model.listings.application_errors import last_error
 from kafkalab.ui.model.listings.findings import labeled_text
 from kafkalab.ui.model.listings.output import output_rows, printed_exceptions
-from kafkalab.ui.model.listings.timeline_subjects import FAULTS, recent_rows
+from kafkalab.ui.model.listings.timeline_subjects import FAULTS, RULE_EFFECTS, recent_rows
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.theme.formats import format_count
@@ -50,7 +50,7 @@ def happenings(cluster: ClusterModel, application: Application | None, group: Gr
             found.append(replace(row, marker=row.headline))
         else:
             # Rebalances are routine, so their rows are not colored.
-            found.append(row if row.tone is Tone.ERROR else replace(row, tone=Tone.TEXT))
+            found.append(row if row.tone is Tone.ERROR or isinstance(row.event, RULE_EFFECTS) else replace(row, tone=Tone.TEXT))
     distinct = {(row.at_ms, row.headline, row.detail): row for row in found}
     return sorted(distinct.values(), key=lambda row: row.at_ms)[-EVENTS_MAX:]
 

@@ -5,11 +5,14 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.identity import part_name
+from kafkalab.engine.telemetry.rules import HeldEnded, RuleHit
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.timeline.rows import TimelineRow
 
 FAULTS: Final = (ev.NodeKilled, ev.NodeCrashed, ev.NodePaused, ev.NodeStopped, ev.LinkCut)
+RULE_EFFECTS: Final = (RuleHit, HeldEnded)
 ROWS_SEARCHED_MAX: Final = 5_000
 
 
@@ -30,9 +33,13 @@ def is_about(cluster: ClusterModel, subject: Link, row: TimelineRow) -> bool:
         case LinkKind.GROUP:
             return isinstance(row.event, FAULTS)
         case LinkKind.APPLICATION if application := cluster.applications.get(subject.name):
+            summary = application.summary
             if isinstance(row.event, FAULTS):
-                summary = application.summary
                 return summary is None or summary.started_ms <= row.at_ms <= (summary.ended_ms or row.at_ms)
+            if isinstance(event := row.event, RULE_EFFECTS):
+                # Programs that cannot be told apart are listed by group, but the event names no group.
+                parts = [] if summary is None else [part_name(event.application, group) for group in summary.groups]
+                return subject.name in (event.application, *parts)
             return link.kind is LinkKind.GROUP and link.name in application.groups
     return subject.kind is LinkKind.CLUSTER
 
