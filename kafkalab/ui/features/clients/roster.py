@@ -90,7 +90,4 @@ class RosterPage(StageView):
         self._roster = roster
         self._column = vbox(on=self, margins=0, spacing=0)
         set_background(self, "stage")
-        roster.choice_changed.connect(self._choice_changed)
-
-    def _choice_changed(self) -> None:
-        self._refresh_when_seen()
+        roster.choice_changed.connect(self._refresh_when_seen)

@@ -44,10 +44,13 @@ if TYPE_CHECKING:
     from kafkalab.ui.features.clients.output_tab import OutputTab
 
 TABLE_HEIGHT_MIN: Final = 76
+CHART_HEIGHT_MIN: Final = 160
 TALL_FROM: Final = 720
 """If the central pane is shorter than this, the diagram is compact, and the partitions move next to the chart."""
 WIDE_FROM: Final = 900
 """A page that is narrower than this has no room for the partitions next to the chart."""
+FEW_PARTITIONS: Final = 4
+"""In a short pane, this many partitions leave room for the timeline below them, even under a banner."""
 CURVES_MAX: Final = 6
 TOTAL, RECORDS_BY_PARTITION, SECONDS_BY_PARTITION = range(3)
 _WHOLE: Final = (0, 0, 2, 2)
@@ -56,6 +59,7 @@ _RIGHT: Final = (0, 1, 2, 1)
 _TOP: Final = (0, 0, 1, 2)
 _TOP_LEFT: Final = (0, 0, 1, 1)
 _TOP_RIGHT: Final = (0, 1, 1, 1)
+_BOTTOM: Final = (1, 0, 1, 2)
 _BOTTOM_LEFT: Final = (1, 0, 1, 1)
 _BOTTOM_RIGHT: Final = (1, 1, 1, 1)
 
@@ -67,7 +71,7 @@ class _Arrangement(NamedTuple):
     charts: tuple[int, int, int, int] | None
     timeline: tuple[int, int, int, int]
     widths: tuple[int, int] = (1, 1)
-    heights: tuple[int, int] = (1, 1)
+    top_height_min: int = 0
 
 
 def _table_card(title: str, table: RowTable, *controls: QWidget, remark: QWidget | None = None) -> QFrame:
@@ -91,7 +95,7 @@ class SummaryPage(RosterPage):
         self.note = ElidedLabel("", "muted")
         self.lag_view = Chooser(tr("Lag"))
         self.lag_view.offer([tr("Total"), tr("Records by partition"), tr("Seconds by partition")], "")
-        self.lag_view.currentIndexChanged.connect(self._choice_changed)
+        self.lag_view.currentIndexChanged.connect(self._refresh_when_seen)
         self.lag, self.rate, self.latency = ChartCard(self.lag_view), ChartCard(), ChartCard()
         self.reads = ReadsTable(context)
         self.writes = PartitionTable(context, tr("Records by partition"), WRITE_COLUMNS, lambda row: row.partition)
@@ -165,7 +169,6 @@ class SummaryPage(RosterPage):
                 widget.setVisible(is_shown)
         self._has_topics = can_read or can_write
         self._shows_writes = shows_writes
-        self._arrange()
         markers = [(event.at_ms, event.marker) for event in events if event.marker]
         if group is not None and self._preview:
             rows = [preview_row(group.group_id, change) for change in self._preview]
@@ -174,6 +177,7 @@ class SummaryPage(RosterPage):
         is_share_group = group is not None and group.is_share_type
         self.reads.show_rows(rows, is_share_group=is_share_group, is_resetting=is_resetting)
         self.writes.source.set_rows(write_rows(cluster, application) if shows_writes else [])
+        self._arrange()
         if application is not None and shows_writes:
             self._show_writes(application, markers)
         else:
@@ -225,7 +229,8 @@ class SummaryPage(RosterPage):
         self._charts.setVisible(wanted.charts is not None)
         for place in range(2):
             self._grid.setColumnStretch(place, wanted.widths[place])
-            self._grid.setRowStretch(place, wanted.heights[place])
+            self._grid.setRowStretch(place, 1)
+        self._grid.setRowMinimumHeight(0, wanted.top_height_min)
 
     def _wanted_arrangement(self, *, is_short: bool) -> _Arrangement:
         is_wide = self._context.stage.width() >= WIDE_FROM
@@ -238,7 +243,10 @@ class SummaryPage(RosterPage):
             return _Arrangement(_LEFT, None, _RIGHT) if is_crowded else _Arrangement(_TOP_LEFT, _BOTTOM_LEFT, _RIGHT)
         if is_short and is_wide:
             # The two charts of the writes need more width than the chart of the lag.
-            return _Arrangement(_LEFT, _TOP_RIGHT, _BOTTOM_RIGHT, widths=(3, 3 if self._shows_writes else 2), heights=(5, 3))
+            widths = (3, 3 if self._shows_writes else 2)
+            if len((self.writes if self._shows_writes else self.reads).source.rows) <= FEW_PARTITIONS:
+                return _Arrangement(_TOP_LEFT, _TOP_RIGHT, _BOTTOM, widths, top_height_min=CHART_HEIGHT_MIN)
+            return _Arrangement(_LEFT, _TOP_RIGHT, _BOTTOM_RIGHT, widths, top_height_min=CHART_HEIGHT_MIN)
         if is_wide:
             return _Arrangement(_BOTTOM_LEFT, _TOP, _BOTTOM_RIGHT, widths=(3, 2))
         return _Arrangement(_TOP, _BOTTOM_LEFT, _BOTTOM_RIGHT)

@@ -8,7 +8,6 @@ from math import inf
 from typing import Final
 
 from PySide6.QtCore import QModelIndex, Qt
-from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QMenu, QPushButton, QStackedLayout, QWidget
 
 from kafkalab.ui.itemmodels.timeline import TIME, TimelineModel
@@ -21,7 +20,6 @@ from kafkalab.ui.shell.panels.timeline_table import TimelineTable
 from kafkalab.ui.shell.parts.selection import Selection
 from kafkalab.ui.theme.formats import format_count, short_name
 from kafkalab.ui.theme.plain_text import caption
-from kafkalab.ui.theme.tokens import ROW_HEIGHT
 from kafkalab.ui.widgets.basic import EmptyState, LinkLabel
 from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.filter_field import FilterField
@@ -76,7 +74,7 @@ class TimelinePanel(QWidget):
         self._stack = QStackedLayout(holder)
         for page in (self.table, self._empty, self._nothing):
             self._stack.addWidget(page)
-        self._column = vbox(holder, on=self, margins=0)
+        vbox(holder, on=self, margins=0)
 
         self.table.selectionModel().currentRowChanged.connect(self._current_changed)
         self.table.clicked.connect(self._clicked)
@@ -132,11 +130,6 @@ class TimelinePanel(QWidget):
     def _latest_row(self, link: Link | None) -> int | None:
         recent = range(self.model.rowCount())[-SEARCHED_BACK_MAX:]
         return next((place for place in reversed(recent) if (row := self.model.row_at(place)) and row.link == link), None)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        # Add a bottom margin so that the last visible row is not cut off.
-        self._column.setContentsMargins(0, 0, 0, self.height() % ROW_HEIGHT)
-        super().resizeEvent(event)
 
     def _show_page(self) -> None:
         if self.model.rowCount():

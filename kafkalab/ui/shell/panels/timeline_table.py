@@ -63,6 +63,19 @@ class TimelineTable(RowTable):
         if self._is_following:
             self.verticalScrollBar().setValue(self.verticalScrollBar().maximum())
 
+    def updateGeometries(self) -> None:
+        super().updateGeometries()
+        self._align_top_row()
+
+    def scrollContentsBy(self, dx: int, dy: int) -> None:
+        super().scrollContentsBy(dx, dy)
+        self._align_top_row()
+
+    def _align_top_row(self) -> None:
+        """At the end of the list, Qt aligns the last row instead, which slices the top one."""
+        self.verticalHeader().setOffsetToSectionPosition(self.verticalScrollBar().value())
+        self.viewport().update()
+
     def _activate(self, index: QModelIndex) -> None:
         if (row := self.events.row_at(index.row())) is not None and row.event is not None:
             self.link_chosen.emit(row.link)

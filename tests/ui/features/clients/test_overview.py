@@ -10,7 +10,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from kafkalab.app.command_follower import follow_command
-from kafkalab.engine.telemetry.applications import PartitionReads, Status, TopicReads, TopicWrites
+from kafkalab.engine.telemetry.applications import InstanceSummary, PartitionReads, Status, TopicReads, TopicWrites
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel
 from kafkalab.engine.telemetry.recorded import CommandExited
@@ -199,20 +199,59 @@ def test_no_gap_is_left_below_the_banner_when_the_page_widens(window: MainWindow
 
 
 @pytest.mark.parametrize("height", [768, 740], ids=["full screen", "below a title bar"])
-def test_a_laptop_shows_the_partitions_and_the_chart_below_a_banner(window: MainWindow, cluster: SampleCluster, height: int) -> None:
+@pytest.mark.parametrize("count", [4, 6])
+def test_a_laptop_shows_the_partitions_and_the_chart_below_a_banner(
+    window: MainWindow, cluster: SampleCluster, height: int, count: int
+) -> None:
     topics = ("flights", "hotels", "payments")
     for topic in topics:
         cluster.create_topic(TopicSpec(topic, 1))
     writes = tuple(TopicWrites(topic, 40) for topic in topics)
-    publish(window, cluster, summary := replace(billing(window, "falling-behind", 40), status_reason="word " * 120, writes=writes))
+    summary = billing(window, "falling-behind", 40)
+    added = count - len(window.cluster.groups["billing"].partitions)
+    cluster.create_topic(TopicSpec("refunds", added))
+    reads = (*summary.reads, TopicReads("refunds", "billing", partitions=tuple(map(PartitionReads, range(added)))))
+    publish(window, cluster, replace(summary, status_reason="word " * 120, reads=reads, writes=writes))
     window.resize(1366, height)
     page = open_page(window, Link.application(summary.name))
     assert not unstable_layouts()
     assert window.stage.diagnosis.height() > 70
     assert len(page.path.route.writes) == 3
     assert page.visibleRegion().boundingRect() == page.rect()
-    assert page.reads.viewport().height() >= 6 * ROW_HEIGHT
+    assert len(page.reads.source.rows) == count
+    assert page.reads.viewport().height() >= count * ROW_HEIGHT
     assert page.lag.chart.height() >= 100
+
+
+def test_the_timeline_gets_the_room_that_a_few_partitions_leave(window: MainWindow, cluster: SampleCluster) -> None:
+    publish(window, cluster, summary := billing(window, "ok", 0))
+    window.resize(1366, 768)
+    page = open_page(window, Link.application(summary.name))
+    assert not unstable_layouts()
+    assert page.timeline.width() == page.path.width()
+    assert page.timeline.viewport().height() >= 6 * ROW_HEIGHT
+
+
+def test_many_partitions_keep_the_whole_height(window: MainWindow, cluster: SampleCluster) -> None:
+    cluster.create_topic(TopicSpec("flights", 12))
+    reads = TopicReads("flights", "billing", partitions=tuple(map(PartitionReads, range(12))))
+    publish(window, cluster, summary := replace(billing(window, "ok", 0), reads=(reads,)))
+    window.resize(1366, 768)
+    page = open_page(window, Link.application(summary.name))
+    assert not unstable_layouts()
+    assert page.reads.viewport().height() >= 12 * ROW_HEIGHT
+
+
+def test_a_full_timeline_shows_whole_rows(window: MainWindow, cluster: SampleCluster) -> None:
+    instances = tuple(InstanceSummary(str(number), cluster.now_ms - number) for number in range(30))
+    publish(window, cluster, summary := replace(billing(window, "ok", 0), instances=instances))
+    table = open_page(window, Link.application(summary.name)).timeline
+    for height in (768, 755):
+        window.resize(1366, height)
+        assert not unstable_layouts()
+        assert table.rowAt(0) > 0
+        assert table.rowViewportPosition(table.rowAt(0)) == 0
+        assert table.rowViewportPosition(table.events.rowCount() - 1) + ROW_HEIGHT <= table.viewport().height()
 
 
 def test_the_heading_and_the_overview_show_a_new_lag_in_the_same_frame(window: MainWindow, cluster: SampleCluster) -> None:
