@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt
-from PySide6.QtGui import QColor, QImage
+from PySide6.QtGui import QColor, QContextMenuEvent, QImage
 from PySide6.QtTest import QAbstractItemModelTester
 from PySide6.QtWidgets import QApplication, QCheckBox, QSpinBox, QStyleOptionHeader, QVBoxLayout, QWidget
 from pytestqt.qtbot import QtBot
@@ -17,8 +17,8 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel
 from kafkalab.ui.features.failover.facts import band_table
+from kafkalab.ui.features.groups.assignment_matrix import AssignmentMatrix
 from kafkalab.ui.features.groups.heading import group_line
-from kafkalab.ui.features.groups.members_tab import MembersPanel
 from kafkalab.ui.features.topics.facts import replica_table
 from kafkalab.ui.features.traffic.controls import RATE_MAX, TrafficControls, rate_of, step_of
 from kafkalab.ui.features.transactions.view import TransactionsView
@@ -48,20 +48,30 @@ def _colours(view: QWidget) -> set[str]:
 # --- groups --------------------------------------------------------------------------------------------
 
 
-def members_of(qtbot: QtBot, model: ClusterModel, selection: Selection, group_id: str) -> MembersPanel:
-    view = MembersPanel(model, selection)
+def members_of(qtbot: QtBot, model: ClusterModel, selection: Selection, group_id: str) -> AssignmentMatrix:
+    view = AssignmentMatrix(selection)
     qtbot.addWidget(view)
-    view.resize(1000, 600)
-    view.show_group(model.groups.get(group_id))
+    view.set_group(model.groups.get(group_id), {})
     view.show()
     return view
 
 
-def test_the_members_panel_shows_the_assignment(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster, selection: Selection) -> None:
+def test_the_matrix_shows_the_assignment(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster, selection: Selection) -> None:
     view = members_of(qtbot, model, selection, "billing")
-    assert view.matrix.unowned() == []
-    assert "billing-1: orders-" in view.matrix.accessibleDescription()
+    assert [tp for tp in model.groups["billing"].partitions if str(tp) not in view.accessibleDescription()] == []
+    assert "billing-1: orders-" in view.accessibleDescription()
     view.grab()
+
+
+def test_the_matrix_opens_the_menu_of_the_group_or_of_a_partition(
+    qtbot: QtBot, model: ClusterModel, healthy: SampleCluster, selection: Selection
+) -> None:
+    view = members_of(qtbot, model, selection, "billing")
+    asked = []
+    view.context_requested.connect(lambda link, _: asked.append(link))
+    for point in (QPoint(20, 50), QPoint(280, 50)):
+        view.event(QContextMenuEvent(QContextMenuEvent.Reason.Mouse, point, point))
+    assert asked == [Link.group("billing"), Link.of_partition("orders", 0)]
 
 
 def test_a_consumer_group_shows_its_target_beside_its_current_assignment(
@@ -91,7 +101,7 @@ def test_a_consumer_group_shows_its_target_beside_its_current_assignment(
     )
     model.apply([], {GroupKey("readers"): level}, 0, healthy.now_ms)
     view = members_of(qtbot, model, selection, "readers")
-    assert view.matrix.accessibleDescription() == (
+    assert view.accessibleDescription() == (
         "one: orders-0, orders-1; revoking orders-1; two: waiting, no partition assigned; waiting for orders-1"
     )
     facts = group_line(model.groups["readers"], healthy.now_ms)

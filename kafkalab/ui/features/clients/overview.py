@@ -9,6 +9,7 @@ from functools import partial
 from typing import NamedTuple
 
 from kafkalab.ui.features.clients.heading import activity_words, status_words
+from kafkalab.ui.features.clients.path import rate_words
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
 from kafkalab.ui.itemmodels.tables import Column, Order
 from kafkalab.ui.language import tr, trn
@@ -65,11 +66,8 @@ def _total_rate(traffic: Mapping[str, TopicTraffic]) -> float:
 
 
 def _format_rate(traffic: Mapping[str, TopicTraffic]) -> str:
-    rate = _total_rate(traffic)
-    if not rate:
-        return ""
-    number = f"{rate:.1f}" if rate < 10 else format_count(round(rate))
-    return f"≈ {number}/s" if any(topic.is_estimate for topic in traffic.values()) else f"{number}/s"
+    words = rate_words(_total_rate(traffic))
+    return f"≈ {words}" if words and any(topic.is_estimate for topic in traffic.values()) else words
 
 
 def _count_column(title: str, count: Callable[[Application], int], width: int) -> Column[_Row]:

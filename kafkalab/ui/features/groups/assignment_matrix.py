@@ -8,9 +8,9 @@ from collections.abc import Iterable, Mapping
 from itertools import accumulate
 from typing import Final
 
-from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QSizePolicy, QWidget
+from PySide6.QtCore import QEvent, QPoint, QPointF, QRectF, Qt, Signal
+from PySide6.QtGui import QColor, QContextMenuEvent, QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
@@ -19,6 +19,7 @@ from kafkalab.ui.model.core.client_names import instance_words
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.state.groups import offset_lag_words
+from kafkalab.ui.shell.parts.selection import Selection
 from kafkalab.ui.theme.eliding import fit_among, fit_name
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.formats import format_lag_time
@@ -54,10 +55,11 @@ class AssignmentMatrix(QWidget):
     With the consumer protocol, partitions pending revocation are paler, and partitions pending assignment are outlined.
     """
 
-    selected = Signal(object)
+    context_requested = Signal(object, QPoint)
 
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self, selection: Selection) -> None:
+        super().__init__()
+        self._selection = selection
         self._names: Mapping[str, str] = {}
         self._colours: Mapping[str, int] = {}
         self._members: tuple[GroupMemberLevel, ...] = ()
@@ -67,19 +69,19 @@ class AssignmentMatrix(QWidget):
         self._owner: dict[TopicPartition, str] = {}
         self._lags: dict[TopicPartition, tuple[int, float]] = {}
         self._unassigned = ""  # status label for a member without partitions
-        self._link: Link | None = None
+        self._group_link: Link | None = None
         self.setMouseTracking(True)
-        self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
         self.setAccessibleName(tr("Partition assignments by member"))
+        self.setProperty("role", "panel")
+        selection.changed.connect(self._selection_changed)
 
-    def set_selected(self, link: Link | None) -> None:
-        """Highlight the column of a partition."""
-        self._link = link
+    def _selection_changed(self) -> None:
         self.update()
 
     def set_group(self, group: Group | None, colours: Mapping[str, int]) -> None:
         """Show a group. ``colours`` maps each topic to its color index."""
         self._names = {} if group is None else group.member_names
+        self._group_link = None if group is None else group.link
         self._colours = colours
         self._members = (
             () if group is None else tuple(sorted(group.members, key=lambda member: (self._names[member.member_id], member.member_id)))
@@ -109,18 +111,11 @@ class AssignmentMatrix(QWidget):
         moves = ((tr("revoking {partitions}"), given_up), (tr("waiting for {partitions}"), awaited))
         return "; ".join([f"{name}: {owned}", *(words.format(partitions=_format_partitions(moved)) for words, moved in moves if moved)])
 
-    def unowned(self) -> list[TopicPartition]:
-        """Partitions that are assigned to no member."""
-        return [tp for tp in self._columns if tp not in self._owner]
-
-    def sizeHint(self) -> QSize:
-        return self.size()
-
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         theme = applied_theme()
-        chosen = self._link.topic_partition if self._link is not None else None
+        chosen = self._selection.link.topic_partition if self._selection.link is not None else None
         begin = 0
         for place, tp in enumerate(self._columns):
             x, width = self._edges[place], self._edges[place + 1] - self._edges[place]
@@ -189,8 +184,13 @@ class AssignmentMatrix(QWidget):
     def mousePressEvent(self, event: QMouseEvent) -> None:
         tp = self.partition_at(event.position().x())
         if tp is not None:
-            self.selected.emit(Link.of_partition(tp.topic, tp.partition))
+            self._selection.select(Link.of_partition(tp.topic, tp.partition))
         super().mousePressEvent(event)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        if self._group_link is not None:
+            tp = self.partition_at(event.pos().x())
+            self.context_requested.emit(self._group_link if tp is None else Link.of_partition(*tp), event.globalPos())
 
     def event(self, event: QEvent) -> bool:
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):

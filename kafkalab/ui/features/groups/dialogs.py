@@ -50,23 +50,19 @@ def committed_offsets(group: Group) -> dict[str, tuple[int, str]]:
 def ask_to_delete(context: WindowContext, group: Group) -> None:
     """Open the dialog that deletes a group."""
     name, offsets = group.group_id, committed_offsets(group)
+    deletion = call("delete_group", name)
+    tool = tool_lines.delete_group(name)
     if group.is_share_type:
         # Undo cannot restore a share group. Undo writes the saved offsets back, which would recreate the group as a consumer group.
         note = tr("New members will start at the position set by share.auto.offset.reset. No records are deleted. This cannot be undone.")
-        confirm(
-            context,
-            call("delete_group", name),
-            tr("Delete group"),
-            note=note,
-            tool=tool_lines.for_share_group(tool_lines.delete_group(name)),
-        )
+        confirm(context, deletion, tr("Delete group"), note=note, tool=tool_lines.for_share_group(tool))
         return
     note = tr("New consumers will start at the position set by auto.offset.reset. No records are deleted, and Undo restores the offsets.")
     undo = call("set_offsets", name, offsets) if offsets else None
     effect = trn(
         "Deletes {group} and its {n} committed offset.", "Deletes {group} and its {n} committed offsets.", len(offsets), group=visible(name)
     )
-    confirm(context, call("delete_group", name), tr("Delete group"), effect, note=note, tool=tool_lines.delete_group(name), undo=undo)
+    confirm(context, deletion, tr("Delete group"), effect, note=note, tool=tool, undo=undo)
 
 
 def ask_to_export(context: WindowContext, group: Group) -> None:

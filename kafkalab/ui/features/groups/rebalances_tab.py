@@ -9,9 +9,9 @@ from typing import Final
 from PySide6.QtCore import QAbstractItemModel, Qt
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
+from kafkalab.ui.features.groups.assignment_matrix import AssignmentMatrix
 from kafkalab.ui.features.groups.lanes import Chart, cause_of, chart_of, counterpart_of
 from kafkalab.ui.features.groups.lanes_plot import LanesPlot, span_words
-from kafkalab.ui.features.groups.members_tab import MembersPanel
 from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.changes import Part
@@ -21,10 +21,10 @@ from kafkalab.ui.model.why import Moment
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.stage_view import StageView
 from kafkalab.ui.theme.formats import format_ago, format_clock
-from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.theme.tokens import DOCK_PADDING, ROW_HEIGHT
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel
 from kafkalab.ui.widgets.boxes import hbox, scroll_area, set_background, vbox
-from kafkalab.ui.widgets.cards import GAP, card
+from kafkalab.ui.widgets.cards import GAP, card, titled_card
 
 PLOT_HEIGHT_RESERVED: Final = 380
 """Up to this height, the lanes push the assignments down instead of scrolling."""
@@ -56,10 +56,15 @@ class RebalancesTab(StageView):
         head.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.to_timeline = LinkLabel(tr("Show changes in the timeline"))
         self.to_timeline.clicked.connect(lambda: self._show_timeline(context))
-        self.members = MembersPanel(context.cluster, context.selection, self.to_timeline)
-        self.members.context_requested.connect(self.context_requested)
+        self.matrix = AssignmentMatrix(context.selection)
+        self.matrix.context_requested.connect(self.context_requested)
+        assignments = scroll_area(self.matrix, self.matrix.accessibleName())
+        set_background(assignments.viewport(), "panel")
+        assignments.setMinimumHeight(3 * ROW_HEIGHT)
+        assignments.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+        members = titled_card(tr("Partition assignments by member"), assignments, controls=[self.to_timeline])
         margins = (DOCK_PADDING, GAP, DOCK_PADDING, GAP)
-        self._column = vbox(card(head, scroll), (self.members, 2), on=self, margins=margins, spacing=GAP)
+        self._column = vbox(card(head, scroll), (members, 2), on=self, margins=margins, spacing=GAP)
         set_background(self, "stage")
         self._scroll = scroll
         context.selection.changed.connect(self._refresh_when_seen)
@@ -68,7 +73,7 @@ class RebalancesTab(StageView):
         """Show the rebalance's progress so far."""
         super().refresh()
         group, (history, place) = self._chosen(), self._history()
-        self.members.show_group(group)
+        self.matrix.set_group(group, {topic.name: topic.colour for topic in self._cluster.topics.values()})
         self._scroll.setVisible(bool(history))
         self.cause.setVisible(bool(history))
         self.title.setAlignment(Qt.AlignmentFlag.AlignVCenter | (Qt.AlignmentFlag.AlignRight if history else Qt.AlignmentFlag.AlignLeft))
