@@ -215,6 +215,7 @@ MOVED: Final = {
     "kafkalab.ui.features.clients.errors": "kafkalab.ui.features.findings.view",
     "kafkalab.ui.features.groups.chosen": "kafkalab.ui.shell.services.applications",
     "kafkalab.ui.features.groups.facts": "kafkalab.ui.features.groups.reset_panel",
+    "kafkalab.ui.features.groups.members_tab": "kafkalab.ui.features.groups.rebalances_tab",
     "kafkalab.ui.features.groups.offsets_tab": "kafkalab.ui.features.groups.reset_panel",
     "kafkalab.ui.features.groups.position": "kafkalab.ui.features.groups.reset_panel",
     "kafkalab.ui.features.groups.lag_card": "kafkalab.ui.features.clients.chart",
