@@ -184,8 +184,7 @@ class InspectorPanel(QWidget):
         column.addWidget(self._writes)
         column.addSpacing(16)
         column.addLayout(self._buttons)
-        self._extras = vbox(margins=0)
-        column.addLayout(self._extras)
+        column.addSpacing(14)
         column.addWidget(self._more)
         column.addWidget(self._metrics)
         column.addStretch(1)
@@ -268,11 +267,6 @@ class InspectorPanel(QWidget):
         if self._whole.indexOf(widget) < 0:
             self._whole.addWidget(widget)
         widget.show()
-
-    def add_extra(self, widget: QWidget) -> None:
-        """Add extra controls below the buttons. The caller manages their visibility."""
-        self._extras.addSpacing(14)
-        self._extras.addWidget(widget)
 
     def facts(self) -> list[Fact]:
         """The displayed properties."""
