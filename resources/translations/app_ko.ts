@@ -78,6 +78,10 @@
       <translation>클러스터 시작</translation>
     </message>
     <message>
+      <source>Start the demo traffic</source>
+      <translation>데모 트래픽 시작</translation>
+    </message>
+    <message>
       <source>Start ZooKeeper on other ports</source>
       <translation>다른 포트에서 주키퍼 시작</translation>
     </message>

@@ -330,13 +330,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/groups/members_tab.py</name>
-    <message>
-      <source>Partition assignments by member</source>
-      <translation>멤버별 파티션</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/groups/offset_files.py</name>
     <message>
       <source>The file has no offsets for group {group}.</source>
@@ -416,6 +409,10 @@
     <message>
       <source>Show changes in the timeline</source>
       <translation>타임라인에서 변경 내역 보기</translation>
+    </message>
+    <message>
+      <source>Partition assignments by member</source>
+      <translation>멤버별 파티션</translation>
     </message>
     <message>
       <source>Rebalances appear here when a consumer joins or leaves while the app is running.</source>

@@ -97,5 +97,9 @@
       <source>This deletes the offsets that {groups} committed for it.</source>
       <translation>{groups}에서 이 토픽에 커밋한 오프셋이 삭제됩니다.</translation>
     </message>
+    <message>
+      <source>Reset the demo</source>
+      <translation>데모 재설정</translation>
+    </message>
   </context>
 </TS>

@@ -36,10 +36,6 @@
       <translation>데모 트래픽 acks 변경</translation>
     </message>
     <message>
-      <source>Reset the demo</source>
-      <translation>데모 재설정</translation>
-    </message>
-    <message>
       <source>Demo traffic</source>
       <translation>데모 트래픽</translation>
     </message>
