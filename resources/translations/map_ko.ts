@@ -108,6 +108,20 @@
   <context>
     <name>kafkalab/ui/features/map/client_cards.py</name>
     <message>
+      <source>Clients appear here when they connect.</source>
+      <translation>클라이언트가 연결되면 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Clients are not shown for attached clusters.</source>
+      <translation>외부 클러스터에서는 클라이언트가 표시되지 않습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>and {n} more clients</source>
+      <translation>
+        <numerusform>외 클라이언트 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
       <source>connected</source>
       <translation>연결됨</translation>
     </message>
@@ -118,24 +132,6 @@
     <message>
       <source>▲ throttled</source>
       <translation>▲ 속도 제한 중</translation>
-    </message>
-    <message numerus="yes">
-      <source>and {n} more clients</source>
-      <translation>
-        <numerusform>외 클라이언트 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>Click to see all connections.</source>
-      <translation>모든 연결을 보려면 클릭하세요.</translation>
-    </message>
-    <message>
-      <source>Clients appear here when they connect.</source>
-      <translation>클라이언트가 연결되면 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-      <source>Start demo traffic</source>
-      <translation>데모 트래픽 시작</translation>
     </message>
   </context>
   <context>
@@ -230,6 +226,10 @@
   <context>
     <name>kafkalab/ui/features/map/cluster_regions.py</name>
     <message>
+      <source>Click to see all connections.</source>
+      <translation>모든 연결을 보려면 클릭하세요.</translation>
+    </message>
+    <message>
       <source>{node}, {state}, leader for {leads} of {hosts} partitions</source>
       <translation>{node}, {state}, {hosts}개 중 리더 {leads}개</translation>
     </message>
@@ -251,14 +251,6 @@
     <message>
       <source>Controllers, brokers and clients appear here when they start.</source>
       <translation>컨트롤러, 브로커, 클라이언트가 시작되면 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-      <source>Clients appear here when they connect.</source>
-      <translation>클라이언트가 연결되면 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-      <source>Clients are not shown for attached clusters.</source>
-      <translation>외부 클러스터에서는 클라이언트가 표시되지 않습니다.</translation>
     </message>
   </context>
   <context>
@@ -309,14 +301,9 @@
       <source>Metadata</source>
       <translation>메타데이터</translation>
     </message>
-    <message>
-      <source>The tour kills a broker, so it is only available on your own local cluster.</source>
-      <translation>둘러보기는 브로커를 강제 종료하므로 내 클러스터에서만 실행됩니다.</translation>
-    </message>
-    <message>
-      <source>The tour is already running.</source>
-      <translation>둘러보기가 이미 진행 중입니다.</translation>
-    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/offers.py</name>
     <message>
       <source>A one-minute introduction to the cluster map, failover and connecting a client</source>
       <translation>이 클러스터에서 1분 동안 지도, 장애 조치, 연결 방법을 살펴봅니다</translation>
@@ -325,28 +312,17 @@
       <source>Take the tour</source>
       <translation>둘러보기 시작</translation>
     </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/map/offers.py</name>
     <message>
-      <source>Take the tour</source>
-      <translation>둘러보기 시작</translation>
+      <source>Skip the tour</source>
+      <translation>둘러보기 건너뛰기</translation>
     </message>
     <message>
-      <source>Connect your client</source>
-      <translation>내 클라이언트 연결</translation>
+      <source>The tour kills a broker, so it is only available on your own local cluster.</source>
+      <translation>둘러보기는 브로커를 강제 종료하므로 내 클러스터에서만 실행됩니다.</translation>
     </message>
     <message>
-      <source>Kill {node}</source>
-      <translation>{node} 강제 종료</translation>
-    </message>
-    <message>
-      <source>Dismiss</source>
-      <translation>닫기</translation>
-    </message>
-    <message>
-      <source>The cluster is running and ready for Kafka clients. Try it:</source>
-      <translation>클러스터가 실행 중이며 Kafka 클라이언트를 연결할 수 있습니다. 직접 해 보세요:</translation>
+      <source>The tour is already running.</source>
+      <translation>둘러보기가 이미 진행 중입니다.</translation>
     </message>
   </context>
   <context>
@@ -372,104 +348,6 @@
   </context>
   <context>
     <name>kafkalab/ui/features/map/tips.py</name>
-    <message>
-      <source>controller {id} · {state}</source>
-      <translation>컨트롤러 {id} · {state}</translation>
-    </message>
-    <message>
-      <source>{state} in epoch {epoch}</source>
-      <translation>에포크 {epoch}의 {state}</translation>
-    </message>
-    <message>
-      <source>{count} behind</source>
-      <translation>{count} 뒤처짐</translation>
-    </message>
-    <message>
-      <source>log end {log_end_offset}{behind} · high watermark {high_watermark}</source>
-      <translation>로그 끝 {log_end_offset}{behind} · 하이 워터마크 {high_watermark}</translation>
-    </message>
-    <message>
-      <source>latest snapshot ends at offset {snapshot_end_offset}, epoch {snapshot_epoch}</source>
-      <translation>최신 스냅샷 끝 {snapshot_end_offset}, 에포크 {snapshot_epoch}</translation>
-    </message>
-    <message>
-      <source>because {cause}</source>
-      <translation>원인: {cause}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} replicas: leader for {count}, {total} in sync</source>
-      <translation>
-        <numerusform>복제본 {n}개 중 리더 {count}개, ISR {total}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>in {produced} · out {fetched}</source>
-      <translation>수신 {produced} · 송신 {fetched}</translation>
-    </message>
-    <message>
-      <source>link to {node}: {fault}</source>
-      <translation>{node} 링크: {fault}</translation>
-    </message>
-    <message>
-      <source>clock: {offset}</source>
-      <translation>시계: {offset}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} partitions</source>
-      <translation>
-        <numerusform>파티션 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>leader {serving_leader}</source>
-      <translation>리더 {serving_leader}</translation>
-    </message>
-    <message>
-      <source>no leader</source>
-      <translation>리더 없음</translation>
-    </message>
-    <message>
-      <source>{topic}-{partition} · {leader} · epoch {leader_epoch}</source>
-      <translation>{topic}-{partition} · {leader} · 에포크 {leader_epoch}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} records after the last stable offset are blocked by an open transaction</source>
-      <translation>
-        <numerusform>마지막 안정 오프셋 이후의 레코드 {n}개가 열린 트랜잭션을 기다립니다</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>eligible to lead (ELR)</source>
-      <translation>리더 자격(ELR)</translation>
-    </message>
-    <message>
-      <source>adding</source>
-      <translation>추가 중</translation>
-    </message>
-    <message>
-      <source>removing</source>
-      <translation>제거 중</translation>
-    </message>
-    <message>
-      <source>{state}, but in the ISR</source>
-      <translation>{state}, ISR에는 포함</translation>
-    </message>
-    <message>
-      <source>broker {id} {role}</source>
-      <translation>브로커 {id} {role}</translation>
-    </message>
-    <message>
-      <source>log end {offset}</source>
-      <translation>로그 끝 {offset}</translation>
-    </message>
-    <message>
-      <source>high watermark {high_watermark}</source>
-      <translation>하이 워터마크 {high_watermark}</translation>
-    </message>
-    <message>
-      <source>lag {count}</source>
-      <translation>랙 {count}</translation>
-    </message>
     <message>
       <source>throttling</source>
       <translation>속도 제한</translation>

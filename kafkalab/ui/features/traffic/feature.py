@@ -30,7 +30,12 @@ class SampleTraffic(QObject):
         on = [LinkKind.CLUSTER, CLIENTS]
         context.registry.add(
             Action(
-                "traffic.start", tr("Start demo traffic"), self._start, why_not=self._why_no_start, in_palette=False, needs="run_traffic"
+                "traffic.start",
+                tr("Start demo traffic"),
+                gateway.start_workload,
+                why_not=self._why_no_start,
+                in_palette=False,
+                needs="run_traffic",
             ),
             Action(
                 "traffic.toggle",
@@ -59,14 +64,6 @@ class SampleTraffic(QObject):
         self._stop_reason = ""
         self._dialog: tuple[FormDialog, TrafficControls] | None = None
         context.changed.connect(self._refresh)
-        context.notice_handlers["start_workload"] = lambda _: self._start()
-
-    def _start(self) -> None:
-        registry = self._context.registry
-        if reason := registry.why_no_commands() or registry.restriction("traffic.start") or self._why_no_start():
-            self._context.tell(reason)
-        else:
-            self._gateway.start_workload()
 
     def _why_no_toggle(self) -> str:
         switches = ("start_workload", "start_workload_if_unused", "stop_workload", RESET_DEMO)
