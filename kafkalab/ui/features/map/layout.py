@@ -77,7 +77,7 @@ class RowMode(IntEnum):
 class _Columns(NamedTuple):
     """How the brokers' boxes share the width."""
 
-    count: int
+    per_row: int
     width: float
     gap: float
     chips_per_line: int
@@ -184,7 +184,7 @@ def natural_size(model: ClusterModel) -> QSizeF:
     """Return the size in which the map shows everything at its most detailed. In a larger view, the map is magnified."""
     columns = _card_columns(model.sorted_topics, len(model.brokers), inf)
     rows = (
-        columns.count * (columns.width + columns.gap),
+        columns.per_row * (columns.width + columns.gap),
         (len(model.zookeepers) + len(model.controllers)) * CLIENT_WIDTH_MIN,
         len(model.clients) * (CLIENT_WIDTH_MIN + CLIENT_GAP_MIN),
         NATURAL_WIDTH_MIN,
@@ -203,7 +203,7 @@ def lay_out(model: ClusterModel, width: float, height: float, connectors: Mappin
     topics = model.sorted_topics
 
     columns = _card_columns(topics, len(brokers), width)
-    rows = ceil(len(brokers) / columns.count)
+    rows = ceil(len(brokers) / columns.per_row)
 
     foot = FOOT_HEIGHT
     cards_min = rows * (CARD_HEAD_TIGHT + 2 * COUNTS_HEIGHT + 8.0) + max(rows - 1, 0) * CARD_GAP_MIN
@@ -338,8 +338,8 @@ def _place_cards(layout: StageLayout, brokers: Sequence[Node], template: _Templa
     label = CARD_LABEL + max((_label_excess(row.topic) for row in template.rows if not row.topic.internal), default=0.0) + CARD_PADDING
     pitch = columns.width + columns.gap
     for index, node in enumerate(brokers):
-        line, column = divmod(index, columns.count)
-        in_line = min(columns.count, len(brokers) - line * columns.count)
+        line, column = divmod(index, columns.per_row)
+        in_line = min(columns.per_row, len(brokers) - line * columns.per_row)
         x = (layout.size[0] - in_line * pitch + columns.gap) / 2 + column * pitch
         y = top + line * (template.height + CARD_GAP_MIN)
         card = CardPlace(node, QRectF(round(x), round(y), round(columns.width), round(template.height)))
