@@ -447,7 +447,9 @@ def show_restore(folder: Path, user: User) -> Steps:
         numbers = count()
 
         def typing(until: Condition) -> Steps:
+            is_late = after(300)
             while not until():
+                assert not is_late(), "the restore was not seen; the machine may be overloaded"
                 for number in islice(numbers, 20):
                     producer.produce("streams-plaintext-input", " ".join(f"word{number}x{place}" for place in range(5)))
                 yield after(FRAME_S)
