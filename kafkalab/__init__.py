@@ -91,10 +91,10 @@ _MODULES = (
     "kafkalab.engine.telemetry.java",
     "kafkalab.engine.telemetry.ledger",
     "kafkalab.engine.telemetry.rules",
-    "kafkalab.analysis.ledger.statement",
     "kafkalab.analysis.trace.results",
     "kafkalab.lab.nodes.rule_control",
     "kafkalab.host.api",
+    "kafkalab.analysis.ledger.statement",
     "kafkalab.records.finding",
 )
 

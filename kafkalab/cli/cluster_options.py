@@ -307,12 +307,14 @@ def read_attachment(address: str | None, is_read_only: bool, given: Given, comma
 
 
 def _with_stored_layout(options: ClusterOptions, said: Given, default_folder: Path | None) -> ClusterOptions:
+    folder = options.data_dir or default_folder
+    if folder is None:
+        return options
     from kafkalab.lab.saved.folders import with_stored_layout
     from kafkalab.lab.saved.library import folder_for
 
-    folder = options.data_dir if default_folder is None else folder_for(options, default_folder)
-    if folder is None:
-        return options
+    if default_folder is not None:
+        folder = folder_for(options, default_folder)
     # A flag that is False was omitted.
     stored = with_stored_layout(options, folder, [name for name, value in said.items() if value is not False])
     # The default directory depends on the metadata mode, so a stored mode must not lead to another directory.

@@ -70,6 +70,18 @@ def test_serving_loads_neither_qt_nor_the_client_library() -> None:
 
 
 @pytest.mark.integration
+def test_the_options_of_a_temporary_cluster_are_read_without_loading_saved_clusters() -> None:
+    code = (
+        "import sys, kafkalab.cli.serve\n"
+        "from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options\n"
+        "read_options('serve', {**NOTHING_GIVEN, 'port': 0})\n"
+        "print('kafkalab.lab.saved' in sys.modules)"
+    )
+    done = python("-c", code)
+    assert done.stdout.strip() == "False", done.stderr
+
+
+@pytest.mark.integration
 def test_importing_the_package_is_cheap_and_provides_lab() -> None:
     code = "import sys, kafkalab; before = 'kio' in sys.modules; print(before, kafkalab.Lab.__name__, 'PySide6' in sys.modules)"
     done = python("-c", code)
