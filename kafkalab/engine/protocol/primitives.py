@@ -9,7 +9,9 @@ from typing import Final
 UUIDS_KEPT_MAX: Final = 4096
 LENGTH_MAX: Final = 0x7FFF_FFFF
 
-UVARINTS: Final = tuple(bytes([n]) if n < 0x80 else bytes([n & 0x7F | 0x80, n >> 7]) for n in range(0x4000))
+_LAST_BYTES: Final = [bytes([n]) for n in range(0x80)]
+_CONTINUED_BYTES: Final = [bytes([n | 0x80]) for n in range(0x80)]
+UVARINTS: Final = tuple(_LAST_BYTES + [low + high for high in _LAST_BYTES[1:] for low in _CONTINUED_BYTES])
 """Precomputed encodings of all one- and two-byte varints."""
 
 
