@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.analysis.applications.inputs import applications_between, topics_read
 from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.dead_letters import dead_letter_of
-from kafkalab.analysis.findings.partitioners import hash_named, likely_hashes
 from kafkalab.client.errors import Cancelled, ClientError, TimedOut
 from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import counted, edited, one_line, translatable
@@ -79,6 +78,7 @@ class RecordExchange(ClusterInterface):
         :raises HostError: if the data does not fit the format, or the record is not acknowledged. Its ``may_have_written`` is True if the
             record may be in the topic nevertheless.
         """
+        from kafkalab.analysis.findings.partitioners import hash_named
         from kafkalab.records.finding import decoded_record, decoder_for
         from kafkalab.records.record import ListedRecord
         from kafkalab.records.writing.conventions import KeyPlacement
@@ -198,6 +198,7 @@ class RecordExchange(ClusterInterface):
             yield MatchReader(client, topic, where, self._registry_address(), is_strict=strict)
 
     def _conventions(self, topic: str, registry: RegistryAddress | None, *, needs_hash: bool) -> Conventions:
+        from kafkalab.analysis.findings.partitioners import likely_hashes
         from kafkalab.records.formats import FormatError
         from kafkalab.records.writing.conventions import RETRY_S, conventions_of
 
