@@ -89,7 +89,7 @@ class ExceptionInOutput(OutcomeDiagnosis):
 def _sentence(client: Client, exception: ExceptionSummary) -> str:
     latest = exception.latest
     # A recording without contents leaves out what the placeholder named key holds.
-    message = " ".join(latest.message.split())
+    message = " ".join(latest.message.split()).removesuffix(".")
     if len(message) > HEADLINE_LENGTH_MAX:
         message = f"{message[:HEADLINE_LENGTH_MAX]}…"
     what = translatable("{type}: {key}").format(type=latest.short_type, key=message) if message else latest.short_type
