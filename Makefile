@@ -63,8 +63,9 @@ run: $(STAMPS)/$(if $(filter serve,$(firstword $(ARGS))),packages,run)
 serve: $(STAMPS)/packages
 	@$(BIN)/kafkalab serve $(ARGS)
 
+# No selected test uses Hypothesis, whose plugin would parse every imported module in each worker.
 test: $(STAMPS)/dev
-	PYTHONHASHSEED=0 $(PYTEST) -n $(TEST_WORKERS) --maxprocesses 8 $(SELECT_TEST) $(ARGS)
+	PYTHONHASHSEED=0 $(PYTEST) -p no:hypothesispytest -n $(TEST_WORKERS) --maxprocesses 8 $(SELECT_TEST) $(ARGS)
 
 # Tests in which a timeout expires in real time run afterwards, when the machine is quiet. With ARGS, the selected tests run together.
 integration: $(STAMPS)/compiled

@@ -33,6 +33,7 @@ settings.load_profile("untimed")
 
 pytest_plugins = [
     "tests.support.suites",
+    "tests.support.collection_order",
     "tests.support.watchdog",
     "tests.support.other_packages",
     "tests.support.leaks",
