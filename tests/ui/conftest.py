@@ -15,6 +15,14 @@ from kafkalab.ui.theme.style import apply_theme
 from kafkalab.ui.theme.tokens import LIGHT
 from kafkalab.ui.theme.translator import apply_language
 from tests.support.leaks import has_passed
+from tests.support.window.catalogs import load_cached
+
+
+@pytest.fixture(autouse=True, scope="session")
+def _catalogs_are_parsed_once() -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as patches:
+        patches.setattr("kafkalab.ui.language._load", load_cached)
+        yield
 
 
 @pytest.fixture(autouse=True, scope="module")
@@ -23,6 +31,9 @@ def _closed_widgets_are_deleted(qapp: QApplication) -> Iterator[None]:
 
     Requesting ``qapp`` also creates it before a module's fixtures run. Qt crashes if text is measured without it.
     """
+    # What has outlived the earlier modules is mostly imports, caches and pytest's reports. Do not scan it again after every module.
+    gc.collect()
+    gc.freeze()
     yield
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
     # Qt objects without a parent must be destroyed in this thread. A later automatic collection could run in a broker's thread.
