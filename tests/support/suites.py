@@ -13,6 +13,7 @@ import subprocess
 import sys
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable, Generator
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -34,6 +35,8 @@ SUITE_OF_DIRECTORY: Final = {
     "end_to_end/": "end_to_end",
     "property/": "integration",
 }
+SAMPLE_STEP: Final = 10
+"""``make test`` runs one in this many cases of an ``exhaustive`` test, starting with the first."""
 THOROUGH_TIMEOUT_S_MIN: Final = 1_200
 """A timeout only ends a test that hangs. Some thorough tests compute for minutes, and six workers may share two cores."""
 _TESTS: Final = Path(__file__).parents[1]
@@ -90,6 +93,7 @@ def _guarded(config: pytest.Config, operation: _Operation) -> Callable[..., Any]
 def pytest_configure(config: pytest.Config) -> None:
     for suite, description in SUITES.items():
         config.addinivalue_line("markers", f"{suite}: {description}")
+    config.addinivalue_line("markers", f"exhaustive: make test runs one case in {SAMPLE_STEP}, and make integration runs the others")
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
@@ -122,6 +126,17 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
             item.add_marker("integration")
         if item.get_closest_marker("thorough"):
             _extend_timeout(item)
+    _sample_exhaustive_tests(items)
+
+
+def _sample_exhaustive_tests(items: list[pytest.Function]) -> None:
+    """Leave a sample of each test's cases in ``make test``. Cases with a suite marker of their own do not count."""
+    counts: Counter[object] = Counter()
+    for item in items:
+        if item.get_closest_marker("exhaustive") and not may_use_clusters(item):
+            if counts[item.function] % SAMPLE_STEP:
+                item.add_marker("integration")
+            counts[item.function] += 1
 
 
 def _extend_timeout(item: pytest.Function) -> None:

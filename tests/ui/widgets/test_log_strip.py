@@ -68,6 +68,7 @@ def texts_of(figures: Sequence[object]) -> list[str]:
     return [figure.text for figure in figures if isinstance(figure, Text)]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", SEEDS)
 def test_every_gap_is_marked_at_any_zoom(seed: int) -> None:
     lane = random_lane(seed)

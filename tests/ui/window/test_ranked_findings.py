@@ -89,6 +89,7 @@ def test_a_crash_outranks_an_outage_once_the_leaders_have_moved(model, cluster, 
     assert outline(findings) == [(Rank.ERROR, "flights"), (Rank.WARNING, "Broker 2")]
 
 
+@pytest.mark.integration
 def test_an_outage_in_which_work_continues_does_not_hide_a_possible_hang(model, cluster, findings):
     cluster.kill(2)
     cluster.run(model, 15_000)
@@ -96,6 +97,7 @@ def test_an_outage_in_which_work_continues_does_not_hide_a_possible_hang(model, 
     assert outline(findings) == [(Rank.WARNING, "Broker 2"), (Rank.UNCERTAIN, "flights")]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("lost", [0, 5])
 def test_a_resolved_outage_says_how_many_records_it_lost(model, cluster, findings, lost, snapshot):
     def count(records):
@@ -113,6 +115,7 @@ def test_a_resolved_outage_says_how_many_records_it_lost(model, cluster, finding
     assert outage.text == snapshot
 
 
+@pytest.mark.integration
 def test_the_banner_and_the_caption_of_an_outage_say_whether_anything_was_lost(model, cluster, findings):
     counts = (lg.ProducerCounts("shop", acknowledged=100),)
     model.apply([], {lg.LedgerKey("orders"): lg.LedgerLevel(producers=counts)}, 0, model.now_ms)
@@ -124,6 +127,7 @@ def test_the_banner_and_the_caption_of_an_outage_say_whether_anything_was_lost(m
     assert verdict in captions_of(Subject(model, [], model.now_ms))[0].text
 
 
+@pytest.mark.integration
 def test_an_outage_claims_no_safety_without_a_ledger(model, cluster):
     cluster.kill(2)
     cluster.run(model, 15_000)
@@ -262,6 +266,7 @@ def test_a_crash_is_resolved_although_the_restarted_consumer_has_yet_to_prove_it
     assert [entry.rank for entry in findings.resolved()] == [Rank.ERROR]
 
 
+@pytest.mark.integration
 def test_lag_without_evidence_of_keeping_up_becomes_uncertain(model, cluster, findings):
     tell(model, "ok", is_certain=False)
     assert not findings.entries
@@ -322,7 +327,7 @@ def test_dead_letters_follow_a_doubt_once_they_have_stopped_arriving(model, clus
 @pytest.mark.parametrize(
     ("status", "found", "fields"),
     [
-        ("ok", (), {"is_certain": False}),
+        pytest.param("ok", (), {"is_certain": False}, marks=pytest.mark.integration),
         ("stuck", (finding("max-poll-interval", application="flights"),), {"is_certain": False}),
         ("waiting", (INJECTED,), {}),
         ("exited", (BAD_RECORD,), {}),
@@ -350,6 +355,7 @@ def test_waiting_records_are_never_called_possibly_ok(model, findings):
     assert not status.is_notable
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("after_ms", "link"), [(500, Link.node(2)), (15_000, FLIGHTS)], ids=["offline", "degraded"])
 def test_the_pill_names_the_worse_of_an_outage_and_a_crash(model, cluster, findings, after_ms, link, snapshot):
     cluster.kill(2)

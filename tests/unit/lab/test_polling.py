@@ -62,6 +62,7 @@ def test_an_unattended_window_sends_one_request_per_second_and_wakes_immediately
     assert stale_age_ms(attached.model) is None
 
 
+@pytest.mark.integration
 def test_the_requests_of_others_count_toward_the_budget(attached: SyntheticAttachment) -> None:
     before = attached.client.requests_sent
     for _ in range(120):
@@ -70,6 +71,7 @@ def test_the_requests_of_others_count_toward_the_budget(attached: SyntheticAttac
     assert attached.client.requests_sent - before <= 5 * 120
 
 
+@pytest.mark.integration
 def test_the_requests_of_other_clients_displace_background_reads_but_not_the_page(attached: SyntheticAttachment) -> None:
     show(attached, CLIENT, "summary", Link.group("group-1"))
     attached.run(5)
@@ -110,6 +112,7 @@ def test_a_slow_first_round_does_not_inflate_the_first_rate(monkeypatch: pytest.
     assert attached.model.topics["topic-9"].partitions[0].records.rate == pytest.approx(RECORDS_PER_S, rel=0.1)
 
 
+@pytest.mark.integration
 def test_a_changed_group_state_is_noticed_in_the_background(attached: SyntheticAttachment) -> None:
     attached.run(100)
     attached.client.states["group-2"] = "Empty"
@@ -117,6 +120,7 @@ def test_a_changed_group_state_is_noticed_in_the_background(attached: SyntheticA
     assert attached.model.groups["group-2"].state == "Empty"
 
 
+@pytest.mark.integration
 def test_wanted_members_are_read_first(attached: SyntheticAttachment) -> None:
     attached.run(100)
     attached.rounds.clear()
@@ -125,6 +129,7 @@ def test_wanted_members_are_read_first(attached: SyntheticAttachment) -> None:
     assert sum("group-2" in finished.members_read for finished in attached.rounds) >= 3
 
 
+@pytest.mark.integration
 def test_a_group_survives_the_move_of_its_coordinator_but_not_its_deletion(attached: SyntheticAttachment) -> None:
     moved = attached.model.groups["group-0"]
     attached.client.coordinators["group-0"] = 3
@@ -181,6 +186,7 @@ def test_views_hear_of_the_first_topics_once(monkeypatch: pytest.MonkeyPatch) ->
     assert [len(update.change.topics) for update in attached.updates if Part.TOPICS in update.change] == [12]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("partitions", [4, 8, 48])
 def test_rates_are_exact_when_their_samples_are_spread_out(partitions: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("kafkalab.ui.model.state.polled_rates.SAMPLED_AT_ONCE_MAX", partitions)

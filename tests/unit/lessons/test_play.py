@@ -316,6 +316,7 @@ def test_a_trial_shows_the_specific_reason_or_else_the_fallback(tmp_path, clock)
     assert check_all(tmp_path, clock, KILL + task)[1] == ["Broker 1 is killed.", "Resume it."]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("steps", "message"),
     [

@@ -104,6 +104,7 @@ def test_the_sieve_prefilter_skips_decoding_nonmatching_records():
     assert [record.offset for record in Chunk("t", 0, Fetched(build_batch(RECORDS[:2])), 99, sieve).records(backwards=True)] == [1]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("sign", "holds"), {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}.items()
 )
@@ -260,6 +261,7 @@ def mixed_batches():
     return batches
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("text", [*SCREENED, "lamp", "key:eu and producer = 7", "value.amount = 7 or offset = 20"])
 @pytest.mark.parametrize("limits", [{}, {"GROUP_BYTES": 900}, {"GROUP_PAYLOAD_BYTES_MAX": 300}], ids=["whole", "groups", "too large"])
 def test_batches_searched_together_give_the_matches_of_each(text, limits, monkeypatch):

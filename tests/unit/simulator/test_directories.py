@@ -12,6 +12,7 @@ from kafkalab.simulator.scenarios.stage import Setup
 pytestmark = pytest.mark.expects_warnings  # a disk is full
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(1, 6))
 def test_leaders_move_although_the_failed_directory_was_not_reported_yet(seed: int) -> None:
     stage = SimStage(Setup(brokers=2, log_dirs=2), seed=seed)

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from random import Random
 
+import pytest
+
 from kafkalab.simulator.faults.newcomer import NEWCOMER_ID, Newcomer
 from kafkalab.simulator.world.world import SimWorld
 
 
+@pytest.mark.integration
 def test_replicas_placed_on_a_stopped_newcomer_are_moved_away() -> None:
     world = SimWorld(1)
     world.start()

@@ -87,6 +87,7 @@ def test_each_fault_occurs(kind: str) -> None:
     assert {episode.kind for episode in outcomes.episodes} == {kind}
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("setting", ALTERATIONS)
 def test_altered_settings_apply_and_are_removed_again(setting: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(nemesis, "ALTERATIONS", {setting: ALTERATIONS[setting]})

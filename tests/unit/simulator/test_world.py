@@ -144,6 +144,7 @@ def test_a_remaining_replica_that_caught_up_can_complete_a_reassignment_and_lead
     assert set(world.isr("t", 0)) == {1, 2}
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", [2, 5])  # These seeds put the high watermark inside a batch.
 def test_a_high_watermark_on_disk_may_lie_within_a_batch_of_the_new_log(seed: int) -> None:
     """Regression test for seed 70023. The high watermark on disk comes from a lost log that had different batch boundaries."""

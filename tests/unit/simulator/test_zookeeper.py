@@ -76,6 +76,7 @@ def test_the_last_isr_member_may_lose_records_on_power_loss(watched: ZooKeeperIn
     assert watched.registrations.unclean_partitions == {TP}
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("kind", thorough_except(ZOOKEEPER_KINDS, "blackout", "depose"))
 def test_each_fault_has_its_effect(kind: str) -> None:
     # An amount of 1 makes each fault target the leader or the controller.
@@ -136,6 +137,7 @@ def test_options_that_do_not_fit_are_rejected(options: str, message: str) -> Non
     assert result.exit_code == 2 and message in result.output
 
 
+@pytest.mark.integration
 def test_the_command_runs_a_seed_with_one_server() -> None:
     result = CliRunner().invoke(commands, "simulate --zookeeper 1 --seed 1 --minutes 0.05 --partitions 1 --narrow --faults elect")
     assert result.exit_code == 0 and "acknowledged by ZooKeeper" in result.output, result.output

@@ -19,6 +19,11 @@ def bind():
     with socket.socket() as server:
         server.bind(("127.0.0.1", 0))
 
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("case", [pytest.param("long", marks=pytest.mark.integration), *range(12)])
+def test_sampled(case):
+    time.sleep(0.001)
+
 @given(strategies.booleans())
 def test_hypothesis(value):
     time.sleep(0.001)
@@ -62,3 +67,7 @@ def test_yielding_to_the_event_loop_needs_no_marker(failed):
 
 def test_a_hypothesis_test_gets_the_marker(failed):
     assert not failed["hypothesis"]
+
+
+def test_every_tenth_case_of_an_exhaustive_test_stays_without_the_marker(failed):
+    assert [case for case in range(12) if failed[f"sampled[{case}]"]] == [0, 10]

@@ -325,6 +325,7 @@ def test_a_paused_demo_is_explained_on_its_producer_only(shop: ClusterModel) -> 
     assert [key.name for key, node in graph.nodes.items() if node != before[key]] == ["demo-shop"]
 
 
+@pytest.mark.integration
 def test_a_shrunken_isr_is_shown_rather_than_the_rate() -> None:
     model = ClusterModel()
     picture(model)

@@ -89,6 +89,7 @@ def turned_edges(before: Shown, after: Shown) -> list[tuple[NodeId, NodeId]]:
     return [(a, b) for a, b in edges if (old[a].x < old[b].x) != (new[a].x < new[b].x)]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(5))
 def test_nodes_do_not_swap_places_when_a_topic_or_an_application_appears(seed: int) -> None:
     for before, after in pairwise(shown for _, shown in growing(seed)):
@@ -114,6 +115,7 @@ def test_separate_parts_keep_their_reading_order_while_they_grow(seed: int) -> N
         assert sources == list(ends)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(2))
 def test_the_kept_arrangement_gives_the_same_places(seed: int) -> None:
     for model, shown in growing(seed):

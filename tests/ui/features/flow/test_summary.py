@@ -74,6 +74,7 @@ def test_offline_topics_come_before_under_replicated_ones_and_the_rest_is_folded
     assert [chip.node.title for chip in summary.topics.chips] == [f"{team}.*" for team in TEAMS]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("rank", "tone"), [(Rank.ERROR, Tone.ERROR), (Rank.WARNING, Tone.WARN), (Rank.UNCERTAIN, Tone.MUTED)])
 def test_a_group_card_takes_its_color_from_the_ranked_list(rank: Rank, tone: Tone) -> None:
     model = attached_model()

@@ -99,6 +99,7 @@ def test_an_isolated_controller_is_shown_with_the_epoch_it_believes_in(qtbot: Qt
     assert "controller 101: ✕ cut" in tip
 
 
+@pytest.mark.integration
 def test_cuts_and_heals_are_marked_in_the_failover_view(qtbot: QtBot) -> None:
     model = ClusterModel()
     cluster = samples.cut_story(model)

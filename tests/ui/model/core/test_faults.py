@@ -181,6 +181,7 @@ def test_eligible_leaders_and_the_present_one() -> None:
     assert "brokers 1 and 3" in write_outlook(partition, 2, awaited=awaited).note
 
 
+@pytest.mark.integration
 def test_an_eligible_replica_has_every_committed_record() -> None:
     model = ClusterModel()
     cluster = samples.elr_story(model)

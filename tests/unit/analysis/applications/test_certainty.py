@@ -83,6 +83,7 @@ def test_the_oldest_uncommitted_record_is_named_and_not_the_lowest_partition(wor
     assert finding.text == snapshot
 
 
+@pytest.mark.integration
 def test_a_consumer_whose_rhythm_is_unknown_may_only_commit_rarely(world, snapshot):
     world.join()
     world.run(1, world.process)
@@ -118,6 +119,7 @@ def test_a_consumer_that_stops_fetching_may_have_paused(world, software, holds_r
     assert judgment(world) == ("stuck", is_certain, "warning" if is_certain else "hint")
 
 
+@pytest.mark.integration
 def test_a_retry_topic_has_its_own_rhythm(world):
     retries = Log(world, "orders-retry", 0)
     world.join()

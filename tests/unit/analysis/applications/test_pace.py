@@ -52,6 +52,7 @@ STYLES = pytest.mark.parametrize(
 )
 
 
+@pytest.mark.exhaustive
 @STYLES
 @pytest.mark.parametrize("seed", range(5))
 def test_a_consumer_that_keeps_up_with_random_arrivals_is_always_ok(style, seed):
@@ -67,6 +68,7 @@ def test_a_hang_is_stuck_within_three_commit_intervals(style):
     assert status == "stuck" and 70 <= at_s <= 80
 
 
+@pytest.mark.exhaustive
 @STYLES
 @pytest.mark.parametrize("speed", [0.25, 0.5, 0.8])
 def test_a_slow_consumer_falls_behind_and_never_seems_stuck(style, speed):
@@ -167,17 +169,20 @@ def judged_in_turns(seed, speed, *, timer_s, backlog=0, input_s=600, hang_s=math
 IN_TURNS = pytest.mark.parametrize(("seed", "timer_s"), list(product(range(10), (STEP_S, 5))))
 
 
+@pytest.mark.exhaustive
 @IN_TURNS
 def test_a_partition_that_waits_for_its_turn_is_not_stalled(seed, timer_s):
     assert judged_in_turns(seed, 4, timer_s=timer_s, backlog=400) == []
 
 
+@pytest.mark.exhaustive
 @IN_TURNS
 @pytest.mark.parametrize("input_s", [100, 600])
 def test_a_slow_consumer_of_several_partitions_never_seems_stuck(seed, timer_s, input_s):
     assert set(judged_in_turns(seed, 0.5, timer_s=timer_s, input_s=input_s)) <= {"falling-behind", "ok"}
 
 
+@pytest.mark.exhaustive
 @IN_TURNS
 def test_a_hang_on_one_partition_is_stuck_and_never_slow(seed, timer_s):
     assert judged_in_turns(seed, 20, timer_s=timer_s, hang_s=60) == ["stuck"]

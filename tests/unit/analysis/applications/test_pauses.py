@@ -66,6 +66,7 @@ def test_the_reason_gives_the_state_of_the_process(world, state, snapshot):
     assert world.summary.is_held == ("is_held" in state)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("state", "severity"), [(None, "warning"), (DEBUGGED, "hint"), (AT_BREAKPOINT, "hint")])
 def test_a_stall_under_a_debugger_is_visible_but_uncertain(world, state, severity):
     show(world, state)

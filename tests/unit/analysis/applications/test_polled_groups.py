@@ -205,6 +205,7 @@ def with_old_records(age_s: int, member: str = "a") -> Group:
     return group
 
 
+@pytest.mark.exhaustive
 @every_interval
 @pytest.mark.parametrize("behave", [healthy, rarely_committing, idle, bursty, transactional, off_by_one, restarted_brokers])
 def test_a_working_group_is_never_marked(behave: Callable[[Group], None], intervals_s: Sequence[int]) -> None:
@@ -273,6 +274,7 @@ def test_an_abandoned_group_is_not_an_alarm_and_is_read_once(intervals_s: Sequen
     assert group.lookups == 1
 
 
+@pytest.mark.exhaustive
 @every_interval
 @pytest.mark.parametrize(
     ("behave", "verdict"),
@@ -340,6 +342,7 @@ def test_a_record_that_is_older_than_any_commit_interval_makes_a_stall_certain(i
     assert with_old_records(86_400).run(lambda group: group.write(1), intervals_s).verdicts == ["stuck?", "stuck"]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("attached_s", range(315, 600, 60))
 def test_a_sink_that_commits_every_five_minutes_is_never_certainly_stuck(attached_s: int) -> None:
     def archiving(group: Group) -> None:

@@ -63,6 +63,7 @@ def check_in_a_new_group(world, number):
     return statuses + world.run(2, world.arrive)
 
 
+@pytest.mark.integration
 def test_consumers_that_were_closed_and_replaced_leave_no_lag(world):
     statuses = [status for number in range(40) for status in check_in_a_new_group(world, number)]
     assert {*statuses, *world.run(60, world.arrive)} == {"ok"}
@@ -127,6 +128,7 @@ def batch_without_a_group(world):
     return world.run(1, world.receive) + world.run(40, world.arrive)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("batch", "unknown", "overdue"), [(batch_in_a_group, 1, "stopped"), (batch_without_a_group, 2, "stuck")])
 def test_a_reader_that_comes_back_has_lag_and_is_judged_by_its_returns(world, batch, unknown, overdue):
     for _ in range(unknown):

@@ -120,6 +120,7 @@ def test_each_rule_has_a_case():
     assert {rule for rule, _, _ in CASES} == set(table())
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("rule", "prepare", "usual_s"), CASES)
 def test_a_hang_is_stuck_at_the_documented_time(world, rule, prepare, usual_s):
     time, is_certain = table()[rule]

@@ -24,6 +24,7 @@ from tests.unit.analysis.findings.test_consumers import commit, heartbeat, leave
 from tests.unit.analysis.requests.rows import fetched, row_of
 
 
+@pytest.mark.integration
 def test_an_idle_consumer_is_ok(working):
     assert working.run(600) == ["ok"] and working.summary.lag == 0 and not working.findings
 
@@ -37,6 +38,7 @@ def test_a_consumer_that_prefetches_while_it_hangs_is_stuck_until_it_commits(wor
     assert working.work(1) == ["ok"] and not working.findings
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("is_committed", [False, True])
 def test_the_record_stays_named_from_the_hang_until_the_consumer_is_back(working, is_committed):
     working.write(BAD, GOOD)

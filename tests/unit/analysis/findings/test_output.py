@@ -40,6 +40,7 @@ def test_a_service_that_stops_writing_is_reported_until_it_writes_again(world, s
     assert not world.findings
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     "phases",
     [

@@ -130,6 +130,7 @@ def test_the_next_fetch_is_checked_after_the_findings_are_cleared() -> None:
     assert consumer.checked_s == [0, 1]
 
 
+@pytest.mark.integration
 def test_quiet_fetches_count_as_excessive() -> None:
     consumer = IdleConsumer(BusyFetching, interval_ms=15.0)
     consumer.fetch(times=BusyFetching.FETCHES_MIN, max_wait=0)

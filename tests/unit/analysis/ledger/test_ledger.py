@@ -398,6 +398,7 @@ def write_on_short_connections(
         brokers.report(attempts=attempts)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("is_idempotent", [False, True])
 @pytest.mark.parametrize("fate", [BatchFate.ACKNOWLEDGED, BatchFate.UNCONFIRMED])
 def test_the_work_for_a_connection_does_not_depend_on_earlier_ones(brokers: Brokers, fate: BatchFate, is_idempotent: bool) -> None:

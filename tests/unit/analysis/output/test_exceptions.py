@@ -16,6 +16,7 @@ RECORD = RecordPosition("orders", 0, 40)
 plain_traces = pytest.mark.parametrize("trace", [PYTHON, JAVA, NODE, GO, DOTNET], ids=["python", "java", "node", "go", "dotnet"])
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", SAMPLES)
 def test_root_cause_is_found_between_other_lines(name: str) -> None:
     sample = SAMPLES[name]
@@ -30,6 +31,7 @@ def test_root_cause_is_found_between_other_lines(name: str) -> None:
     assert exception.named_record == record
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", SAMPLES)
 def test_each_repeat_is_found(name: str) -> None:
     text = SAMPLES[name].text

@@ -184,6 +184,7 @@ def test_recording_does_not_change_a_simulated_run(path: Path, seed: int) -> Non
     assert sum(producer.acknowledged for producer in last_levels(opened)[LedgerKey("orders")].producers) > 0
 
 
+@pytest.mark.integration
 def test_a_scenario_is_recorded_with_its_commands_and_faults(path: Path) -> None:
     result = CliRunner().invoke(commands, ["scenario", "R1", "--record", str(path)])
     assert result.exit_code == 0 and "recording: kafkalab open " in result.output

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+import pytest
+
 from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.analysis.recording.recording import Recording
 from kafkalab.engine.telemetry.events import BrokerFenced, NodeKilled, NodeStarted, TopicDeleted
@@ -42,6 +44,7 @@ def test_what_is_older_than_the_bound_is_folded_into_the_first_frame() -> None:
     assert second.levels == offsets(step + 1)
 
 
+@pytest.mark.integration
 def test_the_size_stays_within_its_bound_and_a_copy_does_not_change() -> None:
     recording = Recording(size_mb=0.5)
     recording.add([], offsets(0), 0, START_MS)

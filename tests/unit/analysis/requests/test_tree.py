@@ -43,6 +43,7 @@ def filled(layout: Layout) -> dict[str, Any]:
     return {field.name: [value(field)] * 2 if field.is_array else value(field) for field in layout.fields}
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("api_key", API_SPECS, ids=lambda key: API_SPECS[key].name)
 def test_each_field_of_the_first_and_the_last_version_has_its_own_bytes(api_key: ApiKey) -> None:
     for version in {API_SPECS[api_key].min_version, API_SPECS[api_key].max_version}:

@@ -54,6 +54,7 @@ def test_a_large_file_takes_no_memory(tmp_path: Path) -> None:
     assert peak_bytes < file.stat().st_size / 10
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("text", ["x=1\na=" + "9" * LINE_LENGTH_MAX, "x=1\na=1" + "\\\n9" * LINE_LENGTH_MAX])
 def test_an_endless_line_is_rejected_without_reading_it(text: str, tmp_path: Path) -> None:
     file = tmp_path / "server.properties"

@@ -171,6 +171,7 @@ def test_gauges_are_corrected_when_a_controller_becomes_active() -> None:
     assert None not in [lab.sink.levels[key] for key in (TopicKey("orders"), BrokerKey(1), PartitionKey("orders", 0))]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", [*range(8), *map(thorough, range(8, 40))])
 def test_partitions_stay_valid_whatever_brokers_do(seed: int) -> None:
     rng = Random(seed)

@@ -188,6 +188,7 @@ def test_the_reported_kind_of_an_election(old: dict[str, Any], new: dict[str, An
     assert election_kind(registration(**old), registration(**new)) == kind
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(20))
 @pytest.mark.parametrize("elr", [True, False])
 def test_invariants_of_a_partition(seed: int, elr: bool) -> None:

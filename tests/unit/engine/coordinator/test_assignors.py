@@ -39,6 +39,7 @@ def moved(before: Mapping[str, Target], after: Mapping[str, Target]) -> int:
     return sum(len(partitions - after.get(name, {}).get(topic, set())) for name, t in before.items() for topic, partitions in t.items())
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("assign", [assign_uniform, assign_range])
 @pytest.mark.parametrize("seed", range(30))
 def test_every_partition_goes_to_one_subscriber(assign: Assignor, seed: int) -> None:

@@ -78,6 +78,7 @@ class World:
                     assert owners.setdefault(partition, member.name) == member.name, f"{partition} has two owners"
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", [*range(4), *map(thorough, range(4, 20))])
 def test_a_partition_never_has_two_owners(seed: int) -> None:
     world = World(seed)

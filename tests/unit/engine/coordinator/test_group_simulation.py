@@ -109,6 +109,7 @@ class World:
                     assert all(m.awaiting_sync is None for m in members.values())
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", [*range(10), *map(thorough, range(10, 60))])
 def test_group_invariants_hold_in_simulation(seed: int) -> None:
     world = World(seed)

@@ -110,6 +110,7 @@ def test_a_task_moves_only_after_its_owner_has_closed_it_or_is_removed() -> None
     assert first.beat().error_code == Errors.UNKNOWN_MEMBER_ID
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(5))
 def test_no_task_runs_twice_through_joins_leaves_lost_responses_and_failovers(seed: int) -> None:
     rng, lab = Random(seed), ready_lab(group_streams_num_standby_replicas="1")

@@ -84,6 +84,7 @@ class World:
 _COMPLETE = (TransactionState.COMPLETE_COMMIT, TransactionState.COMPLETE_ABORT)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(40))
 def test_transaction_invariants_hold_in_simulation(seed: int) -> None:
     world = World(seed)

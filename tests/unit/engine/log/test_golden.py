@@ -64,6 +64,7 @@ def test_all_logs_are_found_at_kafkas_offsets(copy: Path, kind: str, storage: Fi
     manager.abandon()
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", [name for name in END_OFFSETS if name.startswith("codec")])
 def test_records_match_those_written_by_kafka(copy: Path, name: str, storage: FileStorage) -> None:
     log = _manager(copy, storage).get(TopicPartition(name[:-2], 0))
@@ -79,6 +80,7 @@ def test_records_match_those_written_by_kafka(copy: Path, name: str, storage: Fi
     log.abandon()
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", sorted(END_OFFSETS))
 def test_a_clean_stop_leaves_kafkas_files(golden: dict[str, Path], copy: Path, kind: str, name: str, storage: FileStorage) -> None:
     topic, _, partition = name.rpartition("-")

@@ -59,6 +59,7 @@ def test_every_message_round_trips(key: ApiKey, version: int) -> None:
     assert as_dict(codec.decode_response(key, version, codec.encode_response_body(key, version, response))) == response
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("key", "version"), EVERY_VERSION, ids=lambda v: str(v))
 def test_defaults_are_encoded_as_in_kafka(key: ApiKey, version: int) -> None:
     """An empty body is encoded with default values for all fields. Decoding and re-encoding it produces the same bytes."""

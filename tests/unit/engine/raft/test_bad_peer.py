@@ -166,6 +166,7 @@ def spoilt(value: Any, rng: Random, share: float) -> Any:
     return value
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(6))
 def test_the_other_members_continue_after_any_response(seed: int) -> None:
     rng = Random(seed)

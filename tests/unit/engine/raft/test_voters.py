@@ -447,6 +447,7 @@ def test_a_new_voter_can_get_votes_from_members_that_do_not_know_it_yet() -> Non
     assert ask(pre_vote=False) == (Errors.NONE, True)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", [*range(8), *map(thorough, range(8, 40))])
 def test_voter_changes_under_random_faults(seed: int) -> None:
     rng = Random(seed)

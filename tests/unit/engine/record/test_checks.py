@@ -134,6 +134,7 @@ def _small_pieces(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatc
     monkeypatch.setattr(checks, "PIECE_BYTES", request.param)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.usefixtures("_small_pieces")
 @pytest.mark.parametrize("size", [1, 7, 64, 1000, 10**6])
 def test_checks_in_pieces_have_the_same_result(size: int) -> None:

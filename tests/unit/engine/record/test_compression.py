@@ -85,11 +85,13 @@ def test_decompression_bombs_are_rejected(codec: Codec, monkeypatch: pytest.Monk
     assert error.value.error == Errors.INVALID_RECORD
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("codec", COMPRESSING)
 def test_large_records_of_zeros_are_valid(codec: Codec) -> None:
     assert decompress(codec, compress(codec, bytes(30_000_000))) == bytes(30_000_000)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("codec", list(Codec))
 def test_pieces_are_small_and_complete(codec: Codec) -> None:
     data = b"".join(b'{"id":%d,"name":"user-%d"}' % (i, i * i) for i in range(100_000)) + bytes(5_000_000)

@@ -296,6 +296,7 @@ def answers(rng: Random) -> Iterator[float]:
         yield rng.choice((0.0, 0.02, 0.1, 0.4))
 
 
+@pytest.mark.exhaustive
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize("seed", range(4))
 def test_whatever_a_leader_answers_the_follower_lives_and_catches_up_with_the_next(world: World, liar: LyingLeader, seed: int) -> None:
@@ -317,6 +318,7 @@ def test_whatever_a_leader_answers_the_follower_lives_and_catches_up_with_the_ne
     world.until(lambda: world.ends("orders")[2][1] == world.ends("orders")[3][1], limit_ms=60_000)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize("seed", range(3))
 def test_whatever_a_controller_answers_to_isr_changes_the_leader_serves(world: World, liar: LyingLeader, seed: int) -> None:

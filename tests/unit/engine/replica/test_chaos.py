@@ -156,6 +156,7 @@ def run(make_world: Callable[..., World], seed: int, steps: int = STEPS) -> Chao
     return chaos
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("block", [*range(2), *map(thorough, range(2, 8))])
 def test_nothing_acknowledged_is_lost(make_world: Callable[..., World], block: int) -> None:
     acked = 0

@@ -189,6 +189,7 @@ def test_records_that_were_deleted_meanwhile_are_not_copied(setting: Setting) ->
     assert setting.place == "b" and setting.partition.log.log_start_offset == 90 and setting.values()[-10:] == list(range(90, 100))
 
 
+@pytest.mark.integration
 def test_a_new_destination_replaces_a_move_in_progress(setting: Setting) -> None:
     setting.append(2_500)
     setting.moves.start(setting.partition, setting.dirs[1])

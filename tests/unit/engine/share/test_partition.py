@@ -252,6 +252,7 @@ def test_a_new_leader_restores_all_state_except_locks(world: ShareWorld) -> None
     assert world.member("a", 2).take() == [(0, 0, 1), (2, 2, 2), (4, 5, 1)]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(3))
 def test_random_members_against_a_model_of_single_records(world: ShareWorld, seed: int) -> None:
     rng = Random(seed)

@@ -31,6 +31,7 @@ def add(ring: RequestRing, finished: list[RowChunk]) -> None:
     ring.add(CapturedBatch(1, finished, {}, {}))
 
 
+@pytest.mark.integration
 def test_the_ring_limit_bounds_actual_memory_use() -> None:
     tracemalloc.start()
     try:

@@ -93,6 +93,7 @@ def produce(lab: Lab, settings: dict[str, str]) -> Said:
     return run_tool("console-producer", "--bootstrap-server", lab.bootstrap_servers, "--topic", "t", "--sync", *properties, stdin="x\n")
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("encryption", [AES, TRIPLE_DES], ids=["AES", "3DES"])
 def test_pkcs12_trusts_the_certificate_of_a_key_and_not_its_chain(keys: Keys, tmp_path: Path, encryption) -> None:
     settings = p12(

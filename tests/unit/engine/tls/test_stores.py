@@ -88,6 +88,7 @@ def test_an_error_is_named(tmp_path: Path, name: str, kind: str, password: str, 
     assert "s3cret" not in str(caught.value).replace(str(tmp_path), "")
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("name", "kind"), [("trust.jks", ""), ("trust.p12", ""), ("certificate", "PEM")])
 def test_damage_never_raises_another_error(tmp_path: Path, name: str, kind: str) -> None:
     content = FILES[name]

@@ -204,6 +204,7 @@ def users_of(access: AccessSetup) -> dict[tuple[str, str], bool]:
     return {(name, scram.digest): scram.salted(SECRET, salt, count) == salted for name, scram, salted, salt, count in access.passwords}
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     "script",
     [

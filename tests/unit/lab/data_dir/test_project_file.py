@@ -112,6 +112,7 @@ def test_a_directory_in_the_files_place_is_reported(tmp_path: Path) -> None:
         read_project(tmp_path)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("topic_count", [1, 256])
 def test_the_applications_seen_longest_ago_make_room(tmp_path: Path, topic_count: int) -> None:
     topics = tuple(f"{number:0100}" for number in range(topic_count))

@@ -94,6 +94,7 @@ def test_a_truncation_counts_only_records_that_existed(start: int, end: int, new
     assert caplog.messages[0] == snapshot
 
 
+@pytest.mark.exhaustive
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__name__)
 @pytest.mark.parametrize("text", ["word", FORGED, "x" * 32_767], ids=["plain", "forged", "long"])

@@ -240,6 +240,7 @@ def test_any_schema_gives_a_valid_example_or_a_clear_error(document, payload):
         assert "schema" in str(error)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("document", "payload"),
     [
@@ -257,6 +258,7 @@ def test_small_input_cannot_expand_without_bound(document, payload):
 TWINS = [record("A", next=["A", record("B", next=["A", "B"])])]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("document", "text", "reason"),
     [

@@ -211,6 +211,7 @@ WITH_EXAMPLE = [
 ]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("document", WITH_EXAMPLE, ids=lambda document: json.dumps(document)[-50:])
 def test_the_example_passes_its_schema(document):
     example = opened(document).example_text("")

@@ -44,6 +44,7 @@ def test_an_avro_container_is_shown_by_its_own_schema(tmp_path, codec):
     assert file_format(tmp_path, FormatKind.AVRO, '"long"').decode(container(records[:1], codec)).data == records[0]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("codec", CODECS[1:])
 def test_decompression_is_bounded(codec):
     zeros = bytes(UNPACKED_BYTES_MAX + 2)
@@ -119,6 +120,7 @@ def test_protobuf_is_shown_by_field_number():
     assert FIELDS.decode(b"\0\0\0\0\x09\x02\x02\x08\x07")[::3] == ({"1": 7}, "Protobuf fields #9")
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("content", [b"\x0b" * 5000, b"\x0c", b"\x00\x01", b"\x08\x01" * 200_000], ids=len)
 def test_invalid_or_oversized_protobuf_is_rejected(content):
     with pytest.raises(FormatError, match=r"not a valid Protobuf message|more than 100,000 fields"):

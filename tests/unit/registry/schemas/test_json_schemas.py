@@ -41,6 +41,7 @@ def test_canonical_and_normalized_text():
     assert parsed.normalized == '{"$schema":"draft-07","maximum":10.50,"type":"number"}'
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("loose", "strict", "path", "kind"),
     [
@@ -79,6 +80,7 @@ def test_loosening_is_compatible_and_tightening_is_not(loose, strict, path, kind
     assert problems(schema(loose), schema(strict)) == [(path, kind)]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("loose", "strict", "path", "kind"),
     [

@@ -30,6 +30,7 @@ def feed_of(directory: Path, content: bytes, name: str = "orders.jsonl") -> Feed
     return feed
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", ["orders.jsonl", "orders.json", "orders.csv", "orders.txt"])
 @pytest.mark.parametrize(
     "lines",

@@ -21,6 +21,7 @@ def sample(world, record):
     world.run(1)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("record", [RECORD, None])
 def test_a_reader_has_not_finished_while_samples_find_it_busy(away, record):
     for _ in range(3):

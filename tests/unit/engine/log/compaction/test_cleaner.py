@@ -444,6 +444,7 @@ class WorkingClock(ManualClock):
         self.worked_ms.append(self._now_ms - began_ms)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("late_ms", [0.0, 1.0, 3.0, 40.0])
 def test_the_cleaner_is_limited_to_its_time_share_under_client_load(tmp_path: Path, late_ms: float) -> None:
     clock = WorkingClock(0.0)
@@ -941,6 +942,7 @@ def test_an_aborted_run_says_so(house: House) -> None:
         list(steps)
 
 
+@pytest.mark.integration
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize("kind", [DiskFaultKind.FULL, DiskFaultKind.READ_ONLY, DiskFaultKind.BROKEN])
 def test_a_disk_error_at_any_step_loses_no_records(tmp_path: Path, kind: DiskFaultKind) -> None:
@@ -978,6 +980,7 @@ def test_a_disk_error_at_any_step_loses_no_records(tmp_path: Path, kind: DiskFau
 PHASES = ["cleaned", "half renamed", "swap", "old ones going", "old ones gone", "log in place", "done"]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("phase", PHASES)
 @pytest.mark.parametrize("clean", [True, False])
 def test_a_start_after_a_kill_in_each_phase(tmp_path: Path, phase: str, clean: bool) -> None:

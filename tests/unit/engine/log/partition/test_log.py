@@ -95,6 +95,7 @@ def test_compressed_records_are_validated(open_log: OpenLog) -> None:
     assert refusal(log, no_records) == Errors.INVALID_RECORD
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("codec", [Codec.GZIP, Codec.SNAPPY, Codec.LZ4, Codec.ZSTD])
 def test_memory_is_the_same_for_a_record_of_any_size(open_log: OpenLog, codec: Codec, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(validator, "WHOLE_BYTES_MAX", 1_000_000)

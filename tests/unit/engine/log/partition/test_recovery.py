@@ -179,6 +179,7 @@ def test_below_the_recovery_point_nothing_is_validated(open_log: OpenLog) -> Non
     assert open_log(segment_bytes=1000, recovery_point=0).log_end_offset < 20
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("clean", [True, False])
 @pytest.mark.parametrize("damage", ["missing", "empty", "cut", "nonsense", "zeros"])
 @pytest.mark.parametrize("suffix", [".index", ".timeindex"])

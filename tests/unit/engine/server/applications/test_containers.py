@@ -109,6 +109,7 @@ def test_running_containers_and_local_programs_with_one_file_name_stay_apart(mac
     assert machine.connect("producer-1", 8, host="172.18.0.6") == "app.jar #3"
 
 
+@pytest.mark.integration
 def test_more_containers_than_numbers_stay_apart(machine):
     names = {machine.connect("producer-1", number, host=f"172.18.0.{number}") for number in range(2, 35)}
     assert len(names) == 33
@@ -131,6 +132,7 @@ def test_another_program_at_a_reused_address_gets_its_own_name(machine, first, n
     assert machine.connect(first, 8, program="mailer.jar") == name
 
 
+@pytest.mark.integration
 def test_the_claims_are_limited(machine):
     for pid in range(CLAIMS_MAX + 1):
         machine.connect(f"job-{pid}", pid, on_network=False)

@@ -208,6 +208,7 @@ def _random_change(cluster: Candidates, step: int, controller: QuorumController)
     return list(filter(None, [partition.leader >= 0 and controller.elections.change(topic, partition_id, caught_up)]))
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("seed", thorough_except(range(30), 0))
 def test_what_a_controller_commits_is_stored_whatever_interrupts_it(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Multi requests are kept small, so that controllers can also fail in the middle of a change."""

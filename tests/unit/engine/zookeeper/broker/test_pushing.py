@@ -274,6 +274,7 @@ def test_garbage_in_a_request_is_left_out(cluster: Cluster) -> None:
     assert content(broker.image)[0] == content(cluster.image)[0]
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(10))
 def test_brokers_agree_with_the_controller_after_random_losses(seed: int) -> None:
     rng, cluster = Random(seed), Cluster()
