@@ -8,11 +8,9 @@ import os
 import shutil
 import tempfile
 from collections.abc import Generator, Iterator
-from functools import lru_cache
 from pathlib import Path
 
 import pytest
-import typer.main
 from hypothesis import HealthCheck, settings
 
 from kafkalab.engine.protocol.codec import check_keys
@@ -46,7 +44,6 @@ pytest_plugins = [
 TESTS = Path(__file__).parent
 MEMORY = Path("/dev/shm")
 MEMORY_FREE_MIN_BYTES = 4 << 30
-SIGNATURES_KEPT_MAX = 1_024
 
 
 if "TMPDIR" not in os.environ and MEMORY.is_dir() and shutil.disk_usage(MEMORY).free >= MEMORY_FREE_MIN_BYTES:
@@ -101,14 +98,6 @@ def _private_directory_of_labs(tmp_path_factory: pytest.TempPathFactory) -> None
     os.environ["KAFKALAB_LABS"] = str(tmp_path_factory.mktemp("labs"))
     for name in ("KAFKALAB_URL", "KAFKALAB_TOKEN"):
         os.environ.pop(name, None)
-
-
-@pytest.fixture(autouse=True, scope="session")
-def _command_signatures_are_read_once() -> Iterator[None]:
-    """Typer evaluates the annotations of all commands for each invocation, which is most of the time of a CLI test."""
-    with pytest.MonkeyPatch.context() as patches:
-        patches.setattr(typer.main, "get_params_from_function", lru_cache(SIGNATURES_KEPT_MAX)(typer.main.get_params_from_function))
-        yield
 
 
 @pytest.fixture(autouse=True)
