@@ -31,7 +31,7 @@ _APPLICATIONS = ("bin/go", "bin/java", "bin/mvn", "bin/node", "bin/npm", "bin/py
 _LAUNCH = "import sys; del sys.argv[0]; from kafkalab.__main__ import main; main()"
 _SERVER = re.compile(r"kafkalab serve|kafka-server-start")
 _READY = re.compile(r"^READY .*\n|Kafka Server started", re.MULTILINE)
-_LOCAL_CLUSTER = re.compile(r"localhost:(9092|2181)|(?<=--bootstrap-server )\{bootstrap\}|^kafkalab (ctl|ps)")
+_LOCAL_CLUSTER = re.compile(r"localhost:(9092|2181)|(?<=--bootstrap-server )\{bootstrap\}|^kafkalab (ctl|ps|run)")
 _OTHER_CLUSTER = re.compile(r"kafka\.example\.com:\d+")
 
 
