@@ -273,7 +273,7 @@ def test_every_page_and_control_name_in_lessons_resolves(window: MainWindow, tmp
         "NAME": "shop",
         "GROUP": next(iter(window.cluster.groups)),
         "CLIENT_ID": next(iter(client_entries(window.cluster))).client_id,
-        "PAGE": "replicas",
+        "PAGE": "records",
         "[PARTITION]": "all",
     }
 
