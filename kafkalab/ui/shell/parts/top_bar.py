@@ -16,7 +16,7 @@ from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.theme.eliding import fit_sentence
 from kafkalab.ui.theme.fonts import symbol_font, ui_font
 from kafkalab.ui.theme.painter import Painter
-from kafkalab.ui.theme.plain_text import visible, visible_lines
+from kafkalab.ui.theme.plain_text import caption, visible, visible_lines
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import FIELD_HEIGHT
 from kafkalab.ui.widgets.basic import LinkLabel, announce, label
@@ -42,6 +42,7 @@ class HealthPill(QAbstractButton):
         self._glyph, self._tone = "◌", "accent"
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self._words = ""
         self._more = ""
         # It takes only room that is free, so that a long text moves nothing else.
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -51,23 +52,22 @@ class HealthPill(QAbstractButton):
     def say(self, glyph: str, tone: str, text: str, others: int = 0, detail: str = "") -> None:
         """Display a status, and the number of other problems."""
         self._more = " · " + trn("{n} more", "{n} more", others) if others else ""
+        self._words = text
         text += self._more
         self.setToolTip(visible_lines(detail or tr("{health}. Click to see the cause.").format(health=text)))
-        if (glyph, tone, text) == (self._glyph, self._tone, self.text()):
+        if (glyph, tone, caption(text)) == (self._glyph, self._tone, self.text()):
             return
         if tone != self._tone:
             announce(self, text)
         self._glyph, self._tone = glyph, tone
-        self.setText(text)
-        # Clear the shortcut, because Qt creates a mnemonic shortcut if the displayed text contains an "&".
-        self.setShortcut(QKeySequence())
+        self.setText(caption(text))
         self.setAccessibleName(tr("Cluster: {health}").format(health=text))
         self.setMaximumWidth(max(PILL_WIDTH_MIN, min(self.sizeHint().width(), PILL_WIDTH_MAX)))
         self.update()
 
     def sizeHint(self) -> QSize:
         self.setFont(ui_font())
-        return QSize(self.fontMetrics().horizontalAdvance(visible(self.text())) + PILL_PADDING * 2 + 20, FIELD_HEIGHT)
+        return QSize(self.fontMetrics().horizontalAdvance(visible(self._words + self._more)) + PILL_PADDING * 2 + 20, FIELD_HEIGHT)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         theme = applied_theme()
@@ -86,7 +86,7 @@ class HealthPill(QAbstractButton):
         area = QRectF(PILL_PADDING + 18, 0, self.width() - PILL_PADDING - 18, self.height())
         metrics = painter.fontMetrics()
         room = area.width() - PILL_PADDING / 2 - metrics.horizontalAdvance(self._more)
-        text = fit_sentence(self.text().removesuffix(self._more), metrics, room)
+        text = fit_sentence(self._words, metrics, room)
         painter.drawText(area, int(Qt.AlignmentFlag.AlignVCenter), text + self._more)
 
 
