@@ -15,14 +15,18 @@ Answer = TypeVar("Answer")
 
 
 def wait_for(ask: Callable[[], Answer | None], what: str, timeout: float = WAIT_S) -> Answer:
-    """Poll until the result is neither None nor False. Also retry if a node is not ready or closes the connection."""
+    """Poll until the result is neither None nor False.
+
+    Also retry if a node is not ready, closes the connection, or has not yet reported the group or topic that is looked up.
+    """
     deadline = time.monotonic() + timeout
-    problem: object = ""
+    problem = ""
     while True:
         try:
             answer = ask()
-        except (KafkaException, OSError) as error:
-            answer, problem = None, error
+        except (KafkaException, OSError, KeyError) as error:
+            answer = None
+            problem = repr(error)
         if answer is not None and answer is not False:
             return answer
         assert time.monotonic() < deadline, f"not within {timeout:g} s: {what} {problem}"
