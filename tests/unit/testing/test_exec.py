@@ -31,6 +31,11 @@ left = subprocess.Popen([sys.executable, "-S", "-c", "import time; time.sleep(10
 print(json.dumps([input(), len(topics["orders"].partitions), sys.argv[1], os.environ["A"], os.environ["B"], left.pid]))
 sys.exit(7)
 """
+LISTS_TOPICS = """
+import os
+from confluent_kafka import Producer
+print(*Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}).list_topics(timeout=60).topics)
+"""
 WAITS = """
 import os, signal, socket, sys, time
 def leave(number, frame):
@@ -110,3 +115,10 @@ def test_a_signal_ends_everything(tmp_path: Path, name: str, status: int) -> Non
 def test_errors_are_named_before_a_cluster_starts(arguments: list[str], status: int, message: str) -> None:
     done = CliRunner().invoke(commands, ["exec", *arguments])
     assert done.exit_code == status and message in done.output
+
+
+@pytest.mark.integration
+def test_in_fast_mode_the_command_finds_the_internal_topics(tmp_path):
+    with executing(tmp_path, LISTS_TOPICS, "--fast") as process:
+        out, err = process.communicate(timeout=WAIT_S)
+    assert "__share_group_state" in out.split(), err

@@ -85,6 +85,16 @@ def broken(kafkalab):
 
 def test_setup(broken): ...
 """
+FAST_MODE = """
+import pytest
+
+def test_on(kafkalab):
+    assert kafkalab.options.fast
+
+@pytest.mark.kafkalab(fast=False)
+def test_off(kafkalab):
+    assert not kafkalab.options.fast
+"""
 
 
 def run_pytest(folder: Path, tests: str, *arguments: str) -> str:
@@ -156,3 +166,8 @@ def test_rules_are_copied_as_tests_that_run(tmp_path: Path) -> None:
 
 def test_the_engine_is_not_loaded_unless_it_is_used(tmp_path: Path) -> None:
     assert "1 passed in" in run_pytest(tmp_path, "import sys\ndef test_it(): assert 'kafkalab.engine' not in sys.modules")
+
+
+def test_fast_mode_is_set_in_the_ini_file_and_overridden_by_a_marker(tmp_path):
+    printed = run_pytest(tmp_path, FAST_MODE, "-o", "kafkalab_fast=true")
+    assert "2 passed in" in printed, printed
