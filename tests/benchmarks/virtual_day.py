@@ -113,12 +113,19 @@ def measure(hours: int, app_mb: float, model: psutil.Process, pipe: Connection) 
     return totals
 
 
-def main(hours: int) -> bool:
-    """Return whether the goals are met."""
+def measure_start() -> float:
     app, pipe = start(run_real_app)
     app_mb = pipe.recv()
     app.join()
-    print(f"the real app after its start: {app_mb:.1f} MB", flush=True)
+    return app_mb
+
+
+def main(hours: int) -> bool:
+    """Return whether the goals are met."""
+    # In a new checkout, the first start compiles the bytecode, and keeps some of the compiler's memory.
+    first_mb = measure_start()
+    app_mb = measure_start()
+    print(f"the real app after its start: {app_mb:.1f} MB (first start: {first_mb:.1f} MB)", flush=True)
     model, pipe = start(run_model)
     try:
         totals = measure(hours, app_mb, psutil.Process(model.pid), pipe)
