@@ -52,12 +52,12 @@ def needs_members(group: PolledGroup) -> bool:
         return group.read_ms - group.members_ms >= LATE_MS_MIN
     places = (place for topic in group.topics.values() for place in topic.places.values())
     late = (place for place in places if place.wait is not None and place.wait.is_late)
-    return bool(group.member_ids) and not all(_were_members_read(group, place) for place in late)
+    return bool(group.member_ids) and not all(_is_well_into_wait(group.members_ms, place) for place in late)
 
 
-def _were_members_read(group: PolledGroup, place: Place) -> bool:
+def _is_well_into_wait(members_ms: float, place: Place) -> bool:
     """Whether the members were read well after a wait began. Earlier ones may have finished their work and left."""
-    return group.members_ms - place.since_ms >= LATE_MS_MIN
+    return members_ms - place.since_ms >= LATE_MS_MIN
 
 
 def _age_ms(place: Place, now_ms: float) -> float:
@@ -123,7 +123,10 @@ class _TopicJudge:
 
     def _stall(self) -> GroupStatus | None:
         late = [place for place in self._waiting if place.wait is not None and place.wait.is_late]
-        if not any(_were_members_read(self._group, place) for place in late):
+        # A read that finds the members gone does not show that they were there while the records waited.
+        has_left = self._topic.attendance.active_ms != self._now_ms and bool(self._group.last_member_ids)
+        members_ms = self._group.last_members_ms if has_left else self._group.members_ms
+        if not any(_is_well_into_wait(members_ms, place) for place in late):
             return None
         waits = [place.wait for place in late if place.wait is not None]
         doubt = _NEVER_COMMITTED if all(place.is_assumed for place in late) else ""

@@ -241,6 +241,12 @@ def test_a_job_that_has_left_since_its_members_were_read_is_not_stuck() -> None:
     assert set(Group(members_interval_s=60).run(short_job, (4,)).verdicts) <= {"ok", "stopped?"}
 
 
+@pytest.mark.parametrize("members_interval_s", [44, 56, 80])
+def test_a_service_whose_exit_is_noticed_late_is_not_stuck_first(members_interval_s):
+    group = Group(members_interval_s=members_interval_s).run(dead, (4,))
+    assert [each for each in group.verdicts if each != "stopped?"] == ["ok", "stopped"]
+
+
 def test_a_hung_group_does_not_wait_for_the_next_regular_read_of_its_members() -> None:
     group = Group(members_interval_s=1_000, reads_wanted_members=True)
     assert verdict_of(group.run(hung, (4,), until_s=BREAKS_S + 40).last) == "stuck"
