@@ -40,7 +40,8 @@ class ConsumerWatch:
         is_held |= any(cause.status == "waiting" for cause in application.causes)
         for key, consumer in application.consumers.items():
             consumer.obstacle = self._obstacle(consumer, is_member=key in joined)
-            is_recovering = self._faults.is_recovering(application.name, consumer.pace.advanced_ms, now_ms)
+            committed_ms = max((_committed_ms(consumer, reading, progress) for reading, progress in consumer.partitions), default=math.inf)
+            is_recovering = self._faults.is_recovering(application.name, min(consumer.pace.advanced_ms, committed_ms), now_ms)
             is_excused = is_held or is_recovering or self._faults.pauses.is_suspended(consumer.client.instance)
             _check_presence(consumer, now_ms, has_member=consumer.group in members, is_excused=is_excused)
             if not consumer.client.is_polled_by_hand:
@@ -91,8 +92,9 @@ class ConsumerWatch:
         # After a failover, a client can be back at work on some partitions before it has found the new leaders of the others.
         partition = consumer.pace.of(reading.topic, progress.partition)
         advanced_ms = consumer.pace.advanced_ms if partition is None else partition.advanced_ms
+        worked_ms = min(advanced_ms, _committed_ms(consumer, reading, progress))
         name = consumer.client.instance.application.name
-        is_recovering = self._faults.is_recovering(name, advanced_ms, now_ms, ready_ms=self._ready_ms(consumer, progress))
+        is_recovering = self._faults.is_recovering(name, worked_ms, now_ms, ready_ms=self._ready_ms(consumer, progress))
         return Clock.HELD if is_held or is_recovering else Clock.RUNNING
 
     def _ready_ms(self, consumer: Consumer, progress: Progress) -> float:
@@ -184,6 +186,13 @@ def _check_presence(consumer: Consumer, now_ms: float, *, has_member: bool, is_e
 
 def _return_ms(consumer: Consumer) -> float:
     return max(progress.usage.return_ms or 0.0 for _, progress in consumer.partitions)
+
+
+def _committed_ms(consumer: Consumer, reading: Reading, progress: Progress) -> float:
+    """Return when a partition was last committed. Infinite if that is unknown, or if the consumer is judged by its fetches."""
+    if reading.topic not in consumer.committed_topics or progress.commits.stored_ms is None:
+        return math.inf
+    return progress.commits.stored_ms
 
 
 def _is_overdue(consumer: Consumer) -> bool:

@@ -248,6 +248,7 @@ def follow_group_offsets(application: Application, view: LevelView, now_ms: floa
             if progress.committed is None or level.offset > progress.committed:
                 progress.client.instance.advanced_ms = now_ms
             progress.commits.offset = level.offset
+            progress.commits.stored_ms = level.commit_ms
 
 
 def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:

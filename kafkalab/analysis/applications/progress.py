@@ -46,6 +46,8 @@ class Commits:
     """The latest value from the brokers' reports, which omit the commits in transactions."""
     reports_by_reader: int = 0
     """How many reports contained a commit by the partition's reader."""
+    stored_ms: float | None = None
+    """When the coordinator stored the offset. If it was killed before it could report that, only its successor reveals the commit."""
 
 
 @dataclass(slots=True)

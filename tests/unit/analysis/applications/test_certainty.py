@@ -61,6 +61,19 @@ def test_a_member_that_can_commit_and_awaits_no_timeout_gets_less_time_to_recove
     assert ("stuck" in working.run(35, working.arrive)) is is_stuck
 
 
+@pytest.mark.parametrize(("is_before_fault", "statuses"), [(True, ["ok", "waiting"]), (False, ["ok", "stuck"])])
+def test_a_commit_that_a_new_coordinator_reveals_is_no_sign_of_recovery(working, is_before_fault, statuses):
+    working.run(1, working.arrive, working.fetch)
+    before_ms = working.cluster.now_ms
+    working.run(1)
+    working.event(ev.PartitionChanged, **LEADER_CHANGE)
+    working.run(1)
+    commit_ms = before_ms if is_before_fault else working.cluster.now_ms
+    level = GroupOffsetLevel(offset=working.position, leader_epoch=-1, metadata="", commit_ms=int(commit_ms))
+    working.cluster.take_levels({GroupOffsetKey("billing", "orders", 0): level})
+    assert working.run(35, working.arrive) == statuses
+
+
 LEADER_CHANGE = {
     "topic": "orders",
     "partition": 2,
