@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import pytest
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab.client.connection import ClientConnection
@@ -192,6 +192,8 @@ def test_twelve_groups_get_their_verdicts_and_a_rolling_restart_marks_no_healthy
         running = [threads.submit(job) for job in workload.jobs()]
         admin = AdminClient({"bootstrap.servers": address, "log_level": 0})
         wait_for(lambda: len(admin.list_consumer_groups().result().valid) == len(GROUPS), "all groups")
+        # The age of a record is evidence only if the group was already waiting at it when KafkaLab attached.
+        wait_for(lambda: _committed(admin, "hung") == [HANGS_AT, HANGS_AT], "the last commit before the hang")
         workload.attached_s = time.monotonic()
         stack.enter_context(closing(AttachedCluster(address, hub, is_read_only=True)))
         running.append(threads.submit(watch))
@@ -220,6 +222,11 @@ def test_twelve_groups_get_their_verdicts_and_a_rolling_restart_marks_no_healthy
 
 def _certain(verdicts: Iterable[str]) -> set[str]:
     return {verdict for verdict in verdicts if verdict != "ok" and not verdict.endswith("?")}
+
+
+def _committed(admin: AdminClient, group: str) -> list[int]:
+    offsets = admin.list_consumer_group_offsets([ConsumerGroupTopicPartitions(group)])[group].result()
+    return [partition.offset for partition in offsets.topic_partitions]
 
 
 def _is_in_sync(admin: AdminClient) -> bool:
