@@ -36,6 +36,7 @@ def test_the_guide_shows_the_summary_of_a_stuck_listener(tmp_path, monkeypatch):
         program.start_instance()
         try:
             wait_for(lambda: any(each.is_warning for each in lab.findings(kind="no-progress")), "the warning", TIMEOUT_S)
+            wait_for(lambda: any("poll()" in each.status_reason for each in lab.applications()), "the client's metrics", TIMEOUT_S)
             command = [sys.executable, "-m", *example.command.split()]
             printed = subprocess.run(command, capture_output=True, encoding="utf-8", check=True, timeout=TIMEOUT_S).stdout
         finally:
