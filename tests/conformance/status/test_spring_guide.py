@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import sys
 
@@ -41,6 +42,6 @@ def test_the_guide_shows_the_summary_of_a_stuck_listener(tmp_path, monkeypatch):
             printed = subprocess.run(command, capture_output=True, encoding="utf-8", check=True, timeout=TIMEOUT_S).stdout
         finally:
             program.kill()
-    # The first summary is about this process, which produced the orders.
-    summary = printed[printed.index("billing.jar") :]
+    # The other summary is about this process, which produced the orders.
+    summary = re.search(r"^billing\.jar.*\n(?:  .*\n)+", printed, re.MULTILINE).group()
     assert matches(example.output, summary), printed
