@@ -36,8 +36,7 @@ def places_to_look_up(group: PolledGroup) -> Iterator[Place]:
             continue
         is_unattended = topic.attendance.active_ms != group.read_ms
         # Members that have left will not commit, however rarely they used to.
-        has_left = is_unattended and bool(group.last_member_ids)
-        late_ms = LATE_MS_MIN if has_left else pace.rhythm.late_ms(group.commit_ms_min)
+        late_ms = LATE_MS_MIN if group.has_left(topic) else pace.rhythm.late_ms(group.commit_ms_min)
         if is_unattended and not topic.has_leftovers:
             late_ms = max(late_ms, topic.attendance.returns.late_ms(0.0))
         yield from _unread_places(group, topic, late_ms)

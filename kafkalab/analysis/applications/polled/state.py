@@ -139,3 +139,7 @@ class PolledGroup:
     """When it last got a new coordinator."""
     unrest: Unrest | None = None
     rewind: Rewind | None = None
+
+    def has_left(self, topic: PolledTopic) -> bool:
+        """Whether the group has had members, and nothing worked on a topic in the last sample."""
+        return topic.attendance.active_ms != self.read_ms and bool(self.last_member_ids)

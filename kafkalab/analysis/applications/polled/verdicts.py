@@ -124,8 +124,7 @@ class _TopicJudge:
     def _stall(self) -> GroupStatus | None:
         late = [place for place in self._waiting if place.wait is not None and place.wait.is_late]
         # A read that finds the members gone does not show that they were there while the records waited.
-        has_left = self._topic.attendance.active_ms != self._now_ms and bool(self._group.last_member_ids)
-        members_ms = self._group.last_members_ms if has_left else self._group.members_ms
+        members_ms = self._group.last_members_ms if self._group.has_left(self._topic) else self._group.members_ms
         if not any(_is_well_into_wait(members_ms, place) for place in late):
             return None
         waits = [place.wait for place in late if place.wait is not None]
