@@ -54,7 +54,9 @@ def positions_in(text: str) -> set[RecordPosition]:
     offsets = list(_OFFSET_FIELD.finditer(text))
     if len({offset[1] for offset in offsets}) > 1:
         return set()
-    if len(topics) == 1 and len(partitions) == 1 and offsets:
+    # Nothing is left of an omitted name, as in "topic=...".
+    has_one_topic = len(topics) == 1 and "" not in topics
+    if has_one_topic and len(partitions) == 1 and offsets:
         ends[RecordPosition(topics.pop(), int(partitions.pop()), int(offsets[0][1]))] = offsets[0].end()
     if len(ends) != 1:
         return set(ends)

@@ -117,8 +117,9 @@ def test_topic_name_is_not_read_as_wording() -> None:
         "ERROR Failed on topic=orders partition=0",
         "ERROR Failed on orders-0@39\nERROR Something else failed",
         f"ERROR Failed {'x' * 3_975} orders-0@4012",
+        "ERROR Failed on topic=... partition=0 offset=40",
     ],
-    ids=range(10),
+    ids=range(11),
 )
 def test_unrelated_or_ambiguous_position_names_no_record(before: str) -> None:
     (exception,) = exceptions_in(f"{before}\n{JAVA}")
