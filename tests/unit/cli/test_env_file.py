@@ -269,3 +269,8 @@ def test_quoted_yaml_values_need_no_yaml_library(monkeypatch: pytest.MonkeyPatch
     monkeypatch.setitem(sys.modules, "yaml", None)
     variables = read_variables(written('KAFKA_CREATE_TOPICS: "orders:3:1,\n  users:1:1"\n'), {})
     assert variables == [("KAFKA_CREATE_TOPICS", "orders:3:1, users:1:1", 1)]
+
+
+def test_export_is_a_keyword_only_before_a_space() -> None:
+    variables = read_variables(written("exporter_port=1\nexport port=2\n"), {})
+    assert [variable.key for variable in variables] == ["exporter_port", "port"]
