@@ -8,7 +8,7 @@ if [ ! -f "$venv/made-by-kafkalab" ]; then
     echo "Keeping $venv, because make did not create it."
     exit 0
 fi
-for part in bin include lib lib64 share stamps pyvenv.cfg .gitignore made-by-kafkalab; do
+for part in bin include lib lib64 share stamps pyvenv.cfg .gitignore .lock made-by-kafkalab; do
     rm -rf -- "${venv:?}/$part"
 done
 rmdir -- "$venv" 2>/dev/null || echo "Keeping $venv, because it contains other files."

@@ -54,6 +54,13 @@ def test_make_clean_removes_only_build_output(checkout: Path, option: str) -> No
     assert [path for path in (*made, *kept) if path.exists()] == kept
 
 
+def test_clean_removes_the_lock_file_that_uv_leaves_in_an_environment(checkout: Path) -> None:
+    for name in ("made-by-kafkalab", "pyvenv.cfg", ".lock"):
+        write(checkout / "env" / name)
+    assert run("make", "clean", "VENV=env", folder=checkout).returncode == 0
+    assert not (checkout / "env").exists()
+
+
 @pytest.mark.parametrize(("name", "status"), [("bin/tool", 2), ("pyvenv.cfg", 0)])
 def test_a_directory_of_the_user_is_neither_made_an_environment_nor_removed(checkout: Path, name: str, status: int) -> None:
     file = write(checkout / "mine" / name)
