@@ -63,7 +63,7 @@ def test_the_search_box_takes_an_unknown_field_as_text():
         *("level=error", "total<0", "name contains kim", "header.source:web", "value.total is null", "total => 0", "value.coupon"),
         *("status LIKE 'PA%'", "status IN ('PAID','NEW')", "coupon IS NULL", "customer->name = 'Bob'", 'select(.status == "PAID")'),
         *("$.items[?(@.sku=='B')]", "value.items[?sku=='B']", "$.coupon", "total BETWEEN 1 AND 5", '{"total": 5}', '"total": 5'),
-        *("<b>bold</b>", "a -> b", "paid && late", "status eq 'PAID'"),
+        *("<b>bold</b>", "a -> b", "paid && late", "status eq 'PAID'", "items[ = 3"),
     ],
 )
 def test_text_that_may_be_a_comparison_is_only_doubted(text):
