@@ -81,10 +81,20 @@ class ConsumerWatch:
                     backlog = progress.lag.records if is_commit else progress.lag.unfetched or _held_records(reading, progress, now_ms)
                     clock = self._clock(consumer, reading, progress, now_ms, is_held=is_held) if backlog else Clock.RUNNING
                     standings.append(Standing(reading.topic, progress.partition, offset, backlog, is_commit, clock))
+        self._excuse_slow_fetches(consumer, now_ms)
         consumer.pace.observe(standings, now_ms, interval_ms_min=self._interval_ms_min(consumer))
         for reading, progress in consumer.partitions:
             partition = consumer.pace.of(reading.topic, progress.partition)
             progress.wait = None if partition is None else partition.wait
+
+    def _excuse_slow_fetches(self, consumer: Consumer, now_ms: float) -> None:
+        """After a fault, a member can fetch now and then while it looks for its coordinator. Only a commit shows that it has recovered."""
+        name = consumer.client.instance.application.name
+        if not consumer.group or not self._faults.is_recovering(name, worked_ms=-math.inf, now_ms=now_ms):
+            return
+        for topic in consumer.pace.topics.values():
+            if not topic.is_commit and topic.trend.growth is None:
+                topic.trend.restart()
 
     def _clock(self, consumer: Consumer, reading: Reading, progress: Progress, now_ms: float, *, is_held: bool) -> Clock:
         if consumer.presence.last_ms < now_ms:

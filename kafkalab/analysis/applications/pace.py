@@ -191,6 +191,7 @@ class _Advance(NamedTuple):
     records: int
     wait: Wait | None
     is_busy: bool
+    is_rewind: bool
     owner: str
 
 
@@ -285,9 +286,11 @@ class Pace:
 
 
 def _advance(partition: PartitionPace, offset: int, owner: str, busy_ms: float, now_ms: float) -> _Advance:
-    records = 0 if partition.offset is None else max(0, offset - partition.offset)
+    distance = 0 if partition.offset is None else offset - partition.offset
+    records = max(0, distance)
     backlog = partition.backlog
-    advance = _Advance(records, partition.wait, is_busy=backlog is not None and now_ms - backlog.since_ms > busy_ms, owner=owner)
+    is_busy = backlog is not None and now_ms - backlog.since_ms > busy_ms
+    advance = _Advance(records, partition.wait, is_busy=is_busy, is_rewind=distance < 0, owner=owner)
     if backlog is not None:
         backlog.records -= records
         if backlog.records <= 0:
@@ -331,10 +334,11 @@ def _learn(topic: TopicPace, advances: list[_Advance], standings: list[Standing]
     if records and topic.first_records_ms is None:
         topic.first_records_ms = now_ms
     topic.rhythm.add(max((wait.neglected_ms for wait in ended), default=0.0) + step_ms, records, backlog, now_ms)
-    # Lag that builds up during a fault, or in a partition that has stopped, does not show that the consumer is too slow.
+    # Lag that comes from a fault, a rewind or a partition that has stopped does not show that the consumer is too slow.
     was_held = any(wait.held_ms for wait in ended)
+    has_rewound = any(advance.is_rewind for advance in advances)
     has_stopped_partition = any(partition.wait is not None and partition.wait.is_delayed for partition in topic.partitions.values())
-    if trend.growth is None and (was_held or has_stopped_partition):
+    if trend.growth is None and (was_held or has_rewound or has_stopped_partition):
         trend.restart()
     left = [standing.left or LagBounds(standing.backlog, standing.backlog) for standing in standings]
     total = LagBounds(sum(lag.least for lag in left), sum(lag.most for lag in left))

@@ -85,6 +85,14 @@ def test_a_burst_is_not_falling_behind():
     assert judged(lambda now_s: now_s + min(5_000, max(0, now_s - 60) * 1_000), lambda _: 20, timer_s=5) == []
 
 
+@pytest.mark.parametrize(("offset", "status"), [(0, "ok"), (120, "falling-behind")], ids=["back", "forward"])
+def test_the_lag_that_a_rewind_adds_is_not_falling_behind(offset, status):
+    pace = Pace(0)
+    for now_ms, position, end in [(0, 90, 90), (1_000, 100, 100), (6_000, 110, 150), (18_000, offset, 200)]:
+        pace.observe([Standing("orders", 0, position, end - position, is_commit=False)], now_ms)
+    assert status_of(pace) == status
+
+
 def test_bursts_that_pile_up_do_not_flap():
     assert statuses(judged(lambda now_s: 1_000 * (1 + now_s // 60), lambda _: 10, timer_s=5)) == ["falling-behind"]
 

@@ -153,6 +153,20 @@ def test_an_outage_that_also_stops_the_input_does_not_end_falling_behind(working
     assert working.run(60, commit_one) == ["falling-behind", "ok"]
 
 
+@pytest.mark.parametrize(("has_fault", "status"), [(True, "ok"), (False, "falling-behind")])
+def test_a_fetch_does_not_show_that_a_member_has_recovered_from_a_fault(world, has_fault, status):
+    def fetch_one():
+        world.fetch(world.position + 1)
+
+    world.join()
+    world.run(5, world.arrive, world.fetch)
+    if has_fault:
+        world.event(ev.NodeKilled, node_id=1, cause="")
+        world.event(ev.NodeResumed, node_id=1, cause="")
+    assert world.run(40, world.arrive, fetch_one)[-1] == status
+    assert world.run(30, world.arrive, fetch_one)[-1] == "falling-behind"
+
+
 def test_a_consumer_that_never_commits_is_judged_by_its_fetches(world):
     world.join()
     assert world.run(120, world.arrive, world.fetch) == ["ok"]
