@@ -75,7 +75,7 @@ def run() -> None:
 
     folder = wine.DRIVE_C / "Broken"
     require(_set_up(new, folder) == 0, "the installer rejected a new directory")
-    data = _write(_data_folder(), {**USERS_DATA, "window.ini": "ours"})
+    data = _write(_data_folder(), {**USERS_DATA, "window.ini": "ours", "saved-items.json": "ours", "lesson-progress.json": "ours"})
     status = _remove_with_data(folder)
     require(status == CLUSTERS_LEFT, f"with Python missing, the uninstaller exited with status {status}")
     _require_only(data, USERS_DATA)
