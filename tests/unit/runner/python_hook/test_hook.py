@@ -218,6 +218,19 @@ def test_runs_the_sitecustomize_that_it_hides(tmp_path: Path, hook: PythonHook) 
     assert run(command, hook, PYTHONPATH=str(tmp_path)) == run(command, None, PYTHONPATH=str(tmp_path))
 
 
+@pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")
+def test_the_sampling_thread_runs_before_the_program_can_end(tmp_path: Path, hook: PythonHook) -> None:
+    # Nothing else runs between the hook and the first line of a forked child.
+    program = """
+        import os, sys
+        if os.fork():
+            os.wait()
+        else:
+            print(len(sys._current_frames()))
+    """
+    assert run(write(tmp_path, program), hook) == (0, "2\n", "")
+
+
 def test_a_program_continues_when_kafkalab_has_gone(tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import signal, traceback

@@ -144,12 +144,21 @@ def _line(message: object) -> bytes:
 
 def _start_thread(link: Link, connection: Connection) -> None:
     """Start the thread with all signals blocked, so that it never takes one that the program is waiting for."""
+    starting = allocate_lock()
+    starting.acquire()
+
+    def serve() -> None:
+        starting.release()
+        link.serve_samples(connection)
+
     if sys.platform == "win32":
-        start_new_thread(link.serve_samples, (connection,))
+        start_new_thread(serve, ())
     else:
         signals = __import__("_signal")
         previous_mask = signals.pthread_sigmask(signals.SIG_BLOCK, signals.valid_signals())
         try:
-            start_new_thread(link.serve_samples, (connection,))
+            start_new_thread(serve, ())
         finally:
             signals.pthread_sigmask(signals.SIG_SETMASK, previous_mask)
+    # Python can crash if a thread first runs after the program has ended.
+    starting.acquire(timeout=HANDSHAKE_TIMEOUT_S)
