@@ -4,6 +4,7 @@ import io
 import json
 import logging
 import sys
+import threading
 from importlib import import_module
 from unittest.mock import MagicMock
 
@@ -38,6 +39,9 @@ class Stream(io.TextIOWrapper):
 
 @pytest.fixture
 def redirect(monkeypatch):
+    monkeypatch.setattr(sys, "excepthook", sys.__excepthook__)
+    monkeypatch.setattr(threading, "excepthook", threading.__excepthook__)
+
     def redirect(**options):
         stream = Stream(**options)
         monkeypatch.setattr(sys, "stdout", stream)
@@ -83,8 +87,16 @@ def test_every_way_of_writing_is_escaped_once(redirect, writer, is_terminal):
 def test_a_traceback_is_escaped(redirect):
     stream = redirect(is_terminal=True)
     escape_output()
-    sys.__excepthook__(ValueError, ValueError(TEXT), None)
+    sys.excepthook(ValueError, ValueError(TEXT), None)
     assert stream.text == f"ValueError: {ESCAPED}\n"
+
+
+@pytest.mark.parametrize(("kind", "expected"), [(ValueError, f"Exception in thread worker:\nValueError: {ESCAPED}\n"), (SystemExit, "")])
+def test_a_traceback_of_a_thread_is_escaped(redirect, kind, expected):
+    stream = redirect(is_terminal=True)
+    escape_output()
+    threading.excepthook(threading.ExceptHookArgs((kind, kind(TEXT), None, threading.Thread(name="worker"))))
+    assert stream.text == expected
 
 
 def test_record_bytes_are_unchanged(redirect):
