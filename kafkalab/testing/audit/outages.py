@@ -18,6 +18,10 @@ FENCING_WAIT_S: Final = 30.0
 """The maximum time to wait for a killed broker to be fenced. A limit is needed because the broker may also be the only controller, in which
 case it is not fenced until it restarts.
 """
+RECONNECT_WAIT_S: Final = 1.0
+"""The time for clients to reconnect to a restarted broker before the next one stops. A broker can restart within a client's reconnect
+backoff, so without this wait, a client may see all brokers as down at once.
+"""
 
 Steps = Iterator[str]
 """An iterator that advances a fault one step at a time and yields a progress message for each step. The caller monitors the application
@@ -41,7 +45,11 @@ def restart_all(host: ClusterHost, first_id: int) -> Steps:
     broker_ids = sorted(host.broker_ids, key=lambda broker_id: broker_id != first_id)
     for number, broker_id in enumerate(broker_ids, 1):
         host.restart(broker_id)
-        yield from _until_healthy(host, f"Brokers restarted: {number} of {len(broker_ids)}.")
+        note = f"Brokers restarted: {number} of {len(broker_ids)}."
+        yield from _until_healthy(host, note)
+        next_restart_at = time.monotonic() + RECONNECT_WAIT_S
+        while number < len(broker_ids) and time.monotonic() < next_restart_at:
+            yield note
 
 
 def _until_healthy(host: ClusterHost, note: str) -> Steps:
