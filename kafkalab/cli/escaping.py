@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import sys
+import threading
+import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -16,6 +19,8 @@ class EscapingGroup(TyperGroup):
 
     def main(self, *args: Any, **kwargs: Any) -> Any:
         escape_output()
+        if sys.stderr is not None and sys.stderr.isatty():
+            threading.excepthook = _print_thread_exception
         return super().main(*args, **kwargs)
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
@@ -37,3 +42,12 @@ def _escaped_usage_errors() -> Iterator[None]:
         if hasattr(error, "format_message") and hasattr(error, "message"):
             error.message = escape_controls(error.message)
         raise
+
+
+def _print_thread_exception(failure: threading.ExceptHookArgs) -> None:
+    """Print like Python's default hook, but without its color codes, which would be escaped."""
+    if issubclass(failure.exc_type, SystemExit):
+        return
+    thread = failure.thread or threading.current_thread()
+    sys.stderr.write(f"Exception in thread {thread.name}:\n")
+    traceback.print_exception(failure.exc_type, failure.exc_value, failure.exc_traceback)

@@ -12,7 +12,6 @@ from __future__ import annotations
 import io
 import re
 import sys
-import threading
 import traceback
 from collections.abc import Iterable
 from typing import Any, Final, TextIO
@@ -72,17 +71,8 @@ def escape_output(*, only_on_terminal: bool = False) -> None:
         if (stream := unescaped(getattr(sys, name))) is not None:
             setattr(sys, name, stream if only_on_terminal and not stream.isatty() else _EscapingStream(stream))
     if sys.stderr is not None and sys.stderr.isatty():
-        # From Python 3.13, the default hooks color a traceback, and the color codes would be escaped too.
+        # From Python 3.13, the default hook colors a traceback, and the color codes would be escaped too.
         sys.excepthook = traceback.print_exception
-        threading.excepthook = _print_thread_exception
-
-
-def _print_thread_exception(failure: threading.ExceptHookArgs) -> None:
-    if issubclass(failure.exc_type, SystemExit):
-        return
-    thread = failure.thread or threading.current_thread()
-    sys.stderr.write(f"Exception in thread {thread.name}:\n")
-    traceback.print_exception(failure.exc_type, failure.exc_value, failure.exc_traceback)
 
 
 def unescaped(stream: TextIO) -> TextIO:

@@ -92,9 +92,12 @@ def test_a_traceback_is_escaped(redirect):
 
 
 @pytest.mark.parametrize(("kind", "expected"), [(ValueError, f"Exception in thread worker:\nValueError: {ESCAPED}\n"), (SystemExit, "")])
-def test_a_traceback_of_a_thread_is_escaped(redirect, kind, expected):
+def test_a_traceback_of_a_thread_is_escaped(redirect, client, kind, expected):
     stream = redirect(is_terminal=True)
-    escape_output()
+    respond(client, "")
+    commands(["ctl", "applications"], standalone_mode=False)
+    stream.seek(0)
+    stream.truncate()
     threading.excepthook(threading.ExceptHookArgs((kind, kind(TEXT), None, threading.Thread(name="worker"))))
     assert stream.text == expected
 
