@@ -16,8 +16,8 @@ from kafkalab.analysis.explanations import EXITS, EXPLANATIONS, State, explains
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus
-from kafkalab.engine.telemetry.identity import summary_name
 from kafkalab.engine.telemetry.requests import GivenError
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 
 class Rank(IntEnum):
@@ -84,7 +84,7 @@ class Problem(NamedTuple):
 
     rank: Rank
     application: str
-    """The name of the application's summary. Empty if the problem concerns the cluster."""
+    """The key of the application's summary. Empty if the problem concerns the cluster."""
     state: State | None = None
     findings: tuple[Finding, ...] = ()
     """The best explanation comes first."""
@@ -172,18 +172,19 @@ def is_listed(problem: Problem, age_ms: float, outage: Rank | None) -> bool:
 
 def ranked_problems(summaries: Iterable[ApplicationSummary], findings: Iterable[Finding]) -> list[Problem]:
     """Return the current problems: worst first, then those whose findings began first."""
-    by_name = {summary.name: summary for summary in summaries}
-    return _ranked(by_name, [finding for finding in findings if not finding.is_resolved or _ended_at(by_name, finding)])
+    index = SummaryIndex(summaries)
+    return _ranked(index, index.by_key, [finding for finding in findings if not finding.is_resolved or _ended_at(index, finding)])
 
 
-def resolved_problems(findings: Iterable[Finding]) -> list[Problem]:
+def resolved_problems(findings: Iterable[Finding], summaries: Iterable[ApplicationSummary] = ()) -> list[Problem]:
     """Group the resolved findings as they were grouped while they lasted."""
-    return _ranked({}, [finding for finding in findings if finding.is_resolved])
+    index = SummaryIndex(summary for summary in summaries if summary.service)
+    return _ranked(index, {}, [finding for finding in findings if finding.is_resolved])
 
 
-def _ended_at(summaries: Mapping[str, ApplicationSummary], finding: Finding) -> bool:
+def _ended_at(index: SummaryIndex, finding: Finding) -> bool:
     """Whether a finding is a rejection that its application never got past. The finding expires, but it still explains the exit."""
-    summary = summaries.get(summary_name(finding.application, finding.group, summaries))
+    summary = index.by_key.get(index.owner_of(finding))
     return summary is not None and _is_fatal(summary, finding) and last_exit_status(summary) not in _CLEAN_EXITS
 
 
@@ -193,11 +194,12 @@ def _is_fatal(summary: ApplicationSummary, finding: Finding) -> bool:
     return finding.last_ms >= _last_instance(summary).started_ms
 
 
-def _ranked(by_name: Mapping[str, ApplicationSummary], findings: Sequence[Finding]) -> list[Problem]:
+def _ranked(index: SummaryIndex, by_name: Mapping[str, ApplicationSummary], findings: Sequence[Finding]) -> list[Problem]:
     owned: defaultdict[str, list[Finding]] = defaultdict(list)
     blamed = _odd_ones_out([finding for finding in findings if finding.other_application])
     for finding in findings:
-        owned[summary_name(blamed.get(finding.key, finding.application), finding.group, by_name)].append(finding)
+        keys = index.keys_of(blamed.get(finding.key, finding.application), finding.group, finding.instances, finding.topic)
+        owned[keys[0]].append(finding)
     problems: list[Problem] = []
     for name in sorted({*by_name, *owned}):
         problems += _problems_of(name, by_name.get(name), owned[name])
@@ -221,7 +223,7 @@ def worst_first(summaries: Collection[ApplicationSummary], findings: Iterable[Fi
     places: dict[str, int] = {}
     for problem in ranked_problems(summaries, findings):
         places.setdefault(problem.application, len(places))
-    return sorted(summaries, key=lambda summary: places.get(summary.name, math.inf))
+    return sorted(summaries, key=lambda summary: places.get(summary.key, math.inf))
 
 
 def _odd_ones_out(disagreements: Sequence[Finding]) -> dict[tuple[str, ...], str]:

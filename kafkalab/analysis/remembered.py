@@ -18,7 +18,10 @@ class RememberedApplication:
     name: str
     label: str = ""
     part_of: str = ""
-    """The name that it shares with clients that cannot be told from it, if any."""
+    """The name that it shares with clients that cannot be told from it, or with its program's other services."""
+    service: str = ""
+    command_ids: tuple[str, ...] = ()
+    """Checksums of a service's commands."""
     is_tool: bool = False
     """A tool is remembered only as the owner of its groups."""
     client_ids: tuple[str, ...] = ()

@@ -11,9 +11,9 @@ from kafkalab.analysis.ranking import worst_first
 from kafkalab.engine.common.texts import counted, one_line
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import summary_name
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 if TYPE_CHECKING:
     from kafkalab.host.api import Lab
@@ -38,16 +38,16 @@ def application_lines(summaries: Sequence[ApplicationSummary], findings: Sequenc
     """Format each application's summary and findings, starting with the application that has the worst problem. Any remaining findings,
     such as those about the cluster, are listed last.
     """
-    names = {summary.name for summary in summaries}
-    owned = [(summary_name(finding.application, finding.group, names), finding) for finding in findings]
+    index = SummaryIndex(summaries)
+    owned = [(index.owner_of(finding), finding) for finding in findings]
     summaries = worst_first(summaries, findings)
     blamed = {owner for owner, _ in owned}
-    by_priority = sorted(summaries, key=lambda summary: summary.name not in blamed and summary.status in (None, "ok", "exited"))
-    shown = {summary.name for summary in by_priority[:APPLICATIONS_MAX]}
+    by_priority = sorted(summaries, key=lambda summary: summary.key not in blamed and summary.status in (None, "ok", "exited"))
+    shown = {summary.key for summary in by_priority[:APPLICATIONS_MAX]}
     lines = []
     for summary in summaries:
-        if summary.name in shown:
-            own = [finding for owner, finding in owned if owner == summary.name]
+        if summary.key in shown:
+            own = [finding for owner, finding in owned if owner == summary.key]
             # A stall's finding includes the line about the stack.
             details = tuple(line for line in summary.lines if not (summary.stack and any(line in finding.text for finding in own)))
             lines += str(replace(summary, lines=details, findings=())).splitlines()

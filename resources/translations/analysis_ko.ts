@@ -298,6 +298,10 @@
       <source>Each of its groups has its own status.</source>
       <translation>그룹마다 상태가 따로 표시됩니다.</translation>
     </message>
+    <message>
+      <source>the failed writes to {topic} include those of the program's other services</source>
+      <translation>{topic}에 대한 쓰기 실패에는 같은 프로그램의 다른 서비스에서 발생한 실패도 포함됨</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/analysis/applications/state.py</name>

@@ -10,6 +10,7 @@ from kafkalab.analysis.applications.faults import Faults
 from kafkalab.analysis.applications.pace import PATIENCE_FACTOR_MIN, Clock, Pace, Standing
 from kafkalab.analysis.applications.pauses import SUSPENDED
 from kafkalab.analysis.applications.roles import AWAY_AFTER_MS
+from kafkalab.analysis.applications.service_parts import service_parts
 from kafkalab.analysis.applications.state import WRITING_MS, Application, Consumer, Presence, Progress, Reading, TrackedClient
 from kafkalab.analysis.applications.stoppages import StoppageJudge
 from kafkalab.analysis.applications.trend import BACKLOG_MS_MIN
@@ -36,9 +37,9 @@ class ConsumerWatch:
 
     def follow(self, application: Application, members: Members, now_ms: float) -> None:
         joined = _distribute_partitions(application, members, now_ms)
-        is_held = self._faults.is_overloaded or self._faults.rule_against(application.name, now_ms) is not None
-        is_held |= any(cause.status == "waiting" for cause in application.causes)
+        held_services = {part.service for part in service_parts(application) if self._is_held(part, now_ms)}
         for key, consumer in application.consumers.items():
+            is_held = consumer.client.instance.service in held_services
             consumer.obstacle = self._obstacle(consumer, is_member=key in joined)
             committed_ms = max((_committed_ms(consumer, reading, progress) for reading, progress in consumer.partitions), default=math.inf)
             is_recovering = self._faults.is_recovering(application.name, min(consumer.pace.advanced_ms, committed_ms), now_ms)
@@ -50,12 +51,17 @@ class ConsumerWatch:
                 consumer.obstacle = translatable("It has made no progress since a cluster fault.")
             self._judge.judge(consumer, now_ms)
 
+    def _is_held(self, application: Application, now_ms: float) -> bool:
+        if self._faults.is_overloaded or self._faults.rule_against(application.name, now_ms, application.service) is not None:
+            return True
+        return any(cause.status == "waiting" for cause in application.causes)
+
     def _obstacle(self, consumer: Consumer, *, is_member: bool) -> str:
         """Return a sentence that says what, other than its own code, keeps a consumer from making progress, or an empty string."""
         instance = consumer.client.instance
         if self._faults.pauses.is_suspended(instance):
             return SUSPENDED
-        if is_member and instance.ended_ms is not None and instance.application.is_running:
+        if is_member and instance.ended_ms is not None and instance.is_service_running:
             text = translatable("Group {group} is waiting for the session of an instance that has ended to expire.")
             return text.format(group=consumer.group)
         if instance.ended_ms is not None:
@@ -176,7 +182,7 @@ def _check_presence(consumer: Consumer, now_ms: float, *, has_member: bool, is_e
     if memberships := [session for session in sessions if session.has_joined]:
         # A member that hangs is removed from its group without noticing. It is stuck, because it never chose to stop.
         is_unaware = memberships[-1].is_active and not memberships[-1].has_left
-        is_present = is_unaware or (has_member and consumer.client.instance.application.is_running)
+        is_present = is_unaware or (has_member and consumer.client.instance.is_service_running)
     else:
         is_present = not sessions or sessions[-1].is_active
     # A fault can disconnect a member, but it does not make the member leave.

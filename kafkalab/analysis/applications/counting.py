@@ -22,6 +22,7 @@ from kafkalab.analysis.applications.state import (
     Reading,
     Source,
     TrackedClient,
+    Writing,
     add_names,
     entry,
     reading_of,
@@ -156,12 +157,16 @@ class RecordCounter:
         client.instance.written_ms = max(client.instance.written_ms, written.last_ms)
         note_work(client.instance, "write", written.place, written.connection[0], (written.runs[2], written.last_ms), self._faults)
         writing = client.instance.application.writing(written.place.topic)
-        writing.by_partition[written.place.partition] += records
-        writing.last_ms = max(writing.last_ms, written.last_ms)
+        own = entry(client.instance.writings, written.place.topic, Writing)
+        for each in (writing, own):
+            each.by_partition[written.place.partition] += records
+            each.last_ms = max(each.last_ms, written.last_ms)
         if written.acks:
             client.instance.reach("acknowledged")
+            own.counts["acknowledged"] += records
         else:
             writing.counts["without_acks"] += records
+            own.counts.update(without_acks=records, in_doubt=records)
 
     def _on_fetched(self, client: TrackedClient, given: Given) -> None:
         place = given.place

@@ -47,6 +47,7 @@ class RuleStreak:
     first_ms: float
     last_ms: float
     client_id: str
+    instance: str
     silent_node_id: int | None = None
     """Set if the rule has silenced the client's connection to this node."""
 
@@ -86,7 +87,7 @@ class Faults:
         """The topic and the time of the latest leader change. A failover moves many partitions of a topic at once."""
         self._ruled_applications_ms: dict[str, float] = {}
         self._ruled_groups_ms: dict[str, float] = {}
-        self._streaks: dict[str, dict[str, RuleStreak]] = {}  # keyed by application and API
+        self._streaks: dict[str, dict[tuple[str, str], RuleStreak]] = {}  # keyed by application, then by service and API
         self._held: dict[lv.HeldKey, HeldRequest] = {}
         self._silences: dict[lv.ConnectionKey, _Silence] = {}
 
@@ -131,18 +132,28 @@ class Faults:
         state = self._view.get(lv.PartitionKey(topic, partition))
         return state is not None and (state.leader < 0 or state.leader in self.down)
 
-    def rule_against(self, application: str, now_ms: float) -> RuleStreak | None:
-        """Return the rule that is holding up an application, if any."""
+    def rule_against(self, application: str, now_ms: float, service: str = "") -> RuleStreak | None:
+        """Return the rule that is holding up an application or one of its services, if any."""
+        streaks = self._current_streaks(application, now_ms)
+        return next((each for each in streaks if not service or self._service_of(application, each.instance) == service), None)
+
+    def _service_of(self, name: str, instance_id: str) -> str:
+        instances = self._applications[name].instances if name in self._applications else ()
+        return next((instance.service for instance in instances if instance.id == instance_id), "")
+
+    def _current_streaks(self, application: str, now_ms: float) -> Iterator[RuleStreak]:
         for key, silence in self._silences.items():
             connection = silence.connection
             if connection.application == application and not silence.is_replaced:
                 rule_id = connection.silenced_by_rule
-                return RuleStreak(rule_id, connection.silenced_api, silence.since_ms, now_ms, connection.client_id, key.node_id)
+                yield RuleStreak(
+                    rule_id, connection.silenced_api, silence.since_ms, now_ms, connection.client_id, connection.instance, key.node_id
+                )
         for held in self._held.values():
             if held.application == application:
-                return RuleStreak(held.rule_id, held.api, held.since_ms, now_ms, held.client_id)
+                yield RuleStreak(held.rule_id, held.api, held.since_ms, now_ms, held.client_id, held.instance)
         streaks = self._streaks.get(application, {}).values()
-        return next((each for each in streaks if each.first_ms + NOTICEABLE_MS <= now_ms < each.last_ms + RECOVERY_MS), None)
+        yield from (each for each in streaks if each.first_ms + NOTICEABLE_MS <= now_ms < each.last_ms + RECOVERY_MS)
 
     def take_levels(self, changes: LevelChanges, now_ms: float) -> None:
         for key, held in changes.of(lv.HeldKey):
@@ -194,12 +205,12 @@ class Faults:
             # A dropped request is captured only when the client gives up on it, so the event is the first sign.
             self._add_client_fault(event.application, (), now_ms)
             if event.applied.effect not in _SLOWING:
-                self._add_hit(event.application, event.client_id, event.applied.rule_id, event.api, now_ms)
+                self._add_hit(event.application, event.instance, event.client_id, event.applied.rule_id, event.api, now_ms)
 
     def take_row(self, row: Row, now_ms: float) -> None:
         if row.rule is None:
             if row.application in self._streaks and row.is_delivered:
-                self._streaks[row.application].pop(row.api, None)
+                self._streaks[row.application].pop((self._service_of(row.application, row.instance), row.api), None)
             for key, silence in self._silences.items():
                 silence.is_replaced |= _replaces(row, key.node_id, silence.connection)
             return
@@ -207,7 +218,7 @@ class Faults:
         is_noticeable = row.rule.effect not in _SLOWING or (row.rule.effect == Effect.DELAY and row.rule.waited_ms >= NOTICEABLE_MS)
         # The closing of a silenced connection names the rule too, but no later request could end a streak without an API.
         if is_noticeable and row.api:
-            self._add_hit(row.application, row.client_id, row.rule.rule_id, row.api, now_ms)
+            self._add_hit(row.application, row.instance, row.client_id, row.rule.rule_id, row.api, now_ms)
 
     def clear(self) -> None:
         """Forget the past faults, so that they excuse nothing."""
@@ -283,9 +294,11 @@ class Faults:
                 return True
         return False
 
-    def _add_hit(self, application: str, client_id: str, rule_id: int, api: str, now_ms: float) -> None:
-        streaks: dict[str, RuleStreak] = entry(self._streaks, application, dict)
-        streak = streaks.setdefault(api, RuleStreak(rule_id, api, now_ms, now_ms, client_id))
+    def _add_hit(self, application: str, instance: str, client_id: str, rule_id: int, api: str, now_ms: float) -> None:
+        streaks: dict[tuple[str, str], RuleStreak] = entry(self._streaks, application, dict)
+        key = (self._service_of(application, instance), api)
+        streak = streaks.setdefault(key, RuleStreak(rule_id, api, now_ms, now_ms, client_id, instance))
+        streak.instance = instance
         streak.rule_id = rule_id
         streak.last_ms = now_ms
 

@@ -19,8 +19,8 @@ def applications_between(summaries: Sequence[ApplicationSummary], inputs: Collec
     If there are none, return all consumers: an application that has never written the output may still be the one that should.
     """
     reached, found = set(inputs), set[str]()
-    while added := [summary for summary in summaries if summary.name not in found and topics_read(summary) & reached]:
-        found.update(summary.name for summary in added)
+    while added := [summary for summary in summaries if summary.key not in found and topics_read(summary) & reached]:
+        found.update(summary.key for summary in added)
         reached.update(writes.topic for summary in added for writes in summary.writes if writes.topic != output)
-    found.update(summary.name for summary in summaries if any(writes.topic == output for writes in summary.writes))
-    return [summary for summary in summaries if (summary.name in found if found else topics_read(summary))]
+    found.update(summary.key for summary in summaries if any(writes.topic == output for writes in summary.writes))
+    return [summary for summary in summaries if (summary.key in found if found else topics_read(summary))]

@@ -29,13 +29,13 @@ def partition_lag(readable: range, offset: int, count: Callable[[int, int], int]
 def is_lag_complete(application: Application, verdict: Verdict) -> bool:
     """Whether an application's lag covers all the records that it may still have to process."""
     partitions = ((reading, progress) for reading in application.readings.values() for progress in reading.partitions.values())
-    return application.is_lag_known and not any(_leaves_records_out(reading, progress, verdict) for reading, progress in partitions)
+    return application.is_lag_known and not any(_leaves_records_out(application, *each, verdict) for each in partitions)
 
 
-def _leaves_records_out(reading: Reading, progress: Progress, verdict: Verdict) -> bool:
+def _leaves_records_out(application: Application, reading: Reading, progress: Progress, verdict: Verdict) -> bool:
     instance = progress.client.instance
     is_input = progress.usage.role is not Role.OWN_STATE and not reading.is_shared and not reading.is_ambiguous
-    if is_input and progress.has_failed_before_commit and instance is instance.application.latest:
+    if is_input and progress.has_failed_before_commit and instance is application.latest:
         return progress.lag is None or not progress.lag.uncommitted
     if progress.lag is None or not progress.usage.role.has_lag:
         return False

@@ -23,6 +23,7 @@ from kafkalab.engine.telemetry.levels import ConnectionLevel
 APPLICATIONS_MAX: Final = 200
 """How many applications are kept after they have ended."""
 ENDED_INSTANCES_MAX: Final = 10
+ENDED_SERVICES_MAX: Final = 16
 FORGOTTEN_MAX: Final = 4_096
 """How many dropped instances of an application are remembered, each for ``PID_REUSE_MS_MIN``, so that a late report is not a new run."""
 RESTART_MS_MIN: Final = 2_000
@@ -173,9 +174,13 @@ def end(instance: Instance, *, has_exited: bool) -> None:
 
 
 def forget_ended(application: Application) -> None:
-    """Drop the details of all but the latest instances that have ended."""
+    """Drop the details of all but the latest instances that have ended. A service that is run often does not displace another."""
     ended = [instance for instance in application.instances if instance.ended_ms is not None]
-    _forget(application, sorted(ended, key=lambda instance: instance.last_ms)[:-ENDED_INSTANCES_MAX])
+    by_service: dict[str, list[Instance]] = {}
+    for instance in sorted(ended, key=lambda instance: instance.last_ms):
+        entry(by_service, instance.service, list, ENDED_SERVICES_MAX).append(instance)
+    kept = {instance for instances in by_service.values() for instance in instances[-ENDED_INSTANCES_MAX:]}
+    _forget(application, sorted((instance for instance in ended if instance not in kept), key=lambda instance: instance.last_ms))
 
 
 def _forget(application: Application, instances: Collection[Instance]) -> None:

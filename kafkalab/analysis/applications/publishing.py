@@ -8,6 +8,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.identities import CANNOT_TELL_APART, container_label
 from kafkalab.analysis.applications.parts import group_part, remainder, separate_groups
+from kafkalab.analysis.applications.service_parts import combined_topics, service_parts
 from kafkalab.analysis.applications.state import Application
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
@@ -17,7 +18,7 @@ _JUDGED_ALONE: Final = translatable("Each of its groups has its own status.")
 
 
 class Summaries:
-    """The latest summaries. An application has one, unless it is split into :mod:`~kafkalab.analysis.applications.parts`.
+    """The latest summaries. An application has one, unless it is split into groups or services.
 
     :param summarize: judges an application, and builds its summary.
     """
@@ -29,8 +30,8 @@ class Summaries:
         """The labels that follow from the applications' names."""
         self._wanted_labels: dict[str, str] = {}
         """The better labels of some summaries. One is used only if nothing else has or wants it."""
-        self._parts: dict[str, set[str]] = {}
-        """The names of the group parts of each application that is split."""
+        self._keys: dict[str, set[str]] = {}
+        """The keys of each application's summaries."""
 
     def keep_only(self, names: Collection[str]) -> None:
         """Set the applications that exist. A new application can take away another's label, because labels must be unique."""
@@ -46,24 +47,31 @@ class Summaries:
         if groups := separate_groups(application):
             summaries = list(self._split(application, groups, now_ms))
             wanted = {part_name(name, group): group for group in groups}
+        elif any(instance.service for instance in application.instances):
+            summaries = [self._summarize_service(application, part, now_ms) for part in service_parts(application)]
+            wanted = {summary.key: f"{self._labels.get(name, name)} {summary.service}" for summary in summaries}
         else:
             summaries = [self._summarize(application, now_ms)]
             wanted = {name: container_label(application)}
-        parts = {summary.name for summary in summaries} - {name}
-        gone = self._parts.pop(name, set()) - parts
+        keys = {summary.key for summary in summaries}
+        gone = self._keys.get(name, set()) - keys
         self._drop(gone)
-        if parts:
-            self._parts[name] = parts
+        self._keys[name] = keys
         has_new_labels = bool(gone)
         for summary in summaries:
-            has_new_labels |= self._want_label(summary.name, wanted.get(summary.name, ""))
-            self.by_name[summary.name] = replace(summary, label=self._label(summary.name))
+            has_new_labels |= self._want_label(summary.key, wanted.get(summary.key, ""))
+            self.by_name[summary.key] = replace(summary, label=self._label(summary.key))
         if has_new_labels:
             self._relabel()
 
     def withhold(self, name: str) -> None:
         """Publish nothing about an application for now."""
-        self._drop({name, *self._parts.pop(name, ())})
+        self._drop(self._keys.pop(name, ()))
+
+    def _summarize_service(self, application: Application, part: Application, now_ms: float) -> ApplicationSummary:
+        summary = self._summarize(part, now_ms)
+        note = translatable("the failed writes to {topic} include those of the program's other services")
+        return replace(summary, lines=(*summary.lines, *(note.format(topic=topic) for topic in combined_topics(application, part))))
 
     def _split(self, application: Application, groups: Collection[str], now_ms: float) -> Iterator[ApplicationSummary]:
         name = application.name

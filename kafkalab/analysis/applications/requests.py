@@ -201,6 +201,7 @@ def _on_end_transaction(client: TrackedClient, sample: Sample) -> None:
         client.instance.application.sampled_apis.add(ApiKey.END_TXN)
     elif not sample.row.error_code:
         client.instance.application.transactions[sample.request.committed] += 1
+        client.instance.transactions[sample.request.committed] += 1
         if sample.request.committed and ApiKey.TXN_OFFSET_COMMIT in client.instance.apis:
             client.instance.reach("committed")
 

@@ -23,7 +23,7 @@ from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.applications import ConsumerProtocol, Milestone, Status
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSampled
 from kafkalab.engine.telemetry.findings import RequestId
-from kafkalab.engine.telemetry.identity import is_unresolved
+from kafkalab.engine.telemetry.identity import is_unresolved, part_name
 from kafkalab.engine.telemetry.ledger import FetchMatch
 
 K = TypeVar("K")
@@ -60,6 +60,14 @@ class Verdict(NamedTuple):
     """If False, the reason says what was seen and what it could mean."""
     group: str = ""
     """The group that the verdict is about, if any."""
+    instances: tuple[str, ...] = ()
+    """The ids of the instances that it is about. Empty if they are unknown."""
+
+
+class Command(NamedTuple):
+    """A command by which the user means one application, unlike a test suite under ``exec``."""
+
+    subcommand: str
 
 
 @dataclass(slots=True)
@@ -182,6 +190,16 @@ class Instance:
     """
     exit_status: int | None = None
     run_id: str = ""
+    log_run_ids: tuple[str, ...] = ()
+    command: Command | None = None
+    is_audited: bool = False
+    service: str = ""
+    """Empty unless the application is split. Written by services.py."""
+    earlier_runs: int = 0
+    earlier_groups: set[str] = field(default_factory=set)
+    writings: dict[str, Writing] = field(default_factory=dict)
+    transactions: Counter[bool] = field(default_factory=Counter)
+    """These four include what it has inherited from dropped instances."""
     is_watched_container: bool = False
     """Whether its run tells when it exits, although it has no process id."""
     replaced_ms: float = math.inf
@@ -239,6 +257,38 @@ class Instance:
     def may_be_stray(self) -> bool:
         """Whether this may be just one connection of a process, such as a bootstrap connection that closed before its lookup."""
         return self.pid is None and (is_unresolved(self.id) or self.apis <= SETUP_APIS)
+
+    @property
+    def groups(self) -> set[str]:
+        """The groups that it consumes in, or is about to join."""
+        groups = set(self.earlier_groups)
+        for client in self.clients.values():
+            groups.update(client.fetched, (session.group for session in client.sessions if session.protocol != "manual"))
+        if not self.has_administered:
+            groups.add(self.requested_group)
+        return groups - {NO_GROUP}
+
+    @property
+    def written_topics(self) -> set[str]:
+        return set(self.writings).union(*(client.written_topics for client in self.clients.values()))
+
+    @property
+    def is_service_running(self) -> bool:
+        return any(each.ended_ms is None and each.service == self.service for each in self.application.instances)
+
+    def overlaps(self, other: Instance) -> bool:
+        """Whether two instances have run at the same time."""
+        started_ms = max(self.started_ms, other.started_ms)
+        return all(each.ended_ms is None or started_ms < each.ended_ms for each in (self, other))
+
+    def inherit(self, dropped: Instance) -> None:
+        """Keep the totals of an earlier instance of the same service."""
+        self.earlier_runs += dropped.earlier_runs + (not self.overlaps(dropped))
+        self.transactions += dropped.transactions
+        if self.service:
+            add_names(self.earlier_groups, dropped.groups)
+        for topic, writing in dropped.writings.items():
+            entry(self.writings, topic, Writing).add(writing)
 
     def reach(self, milestone: Milestone) -> None:
         if milestone not in self.milestones:
@@ -450,6 +500,11 @@ class Writing:
     last_ms: float = 0.0
     has_ordinary_records: bool = False
     """Whether a record without error headers was seen."""
+
+    def add(self, other: Writing) -> None:
+        self.counts.update(other.counts)
+        self.by_partition.update(other.by_partition)
+        self.last_ms = max(self.last_ms, other.last_ms)
 
 
 @dataclass(slots=True)
@@ -669,8 +724,8 @@ class Application:
     causes: tuple[Verdict, ...] = ()
     """The statuses that the application's findings call for."""
     run_ids: tuple[str, ...] = ()
-    exceptions: dict[str, SeenException] = field(default_factory=dict)
-    """Keyed by type and location. The one that was printed last is at the end."""
+    exceptions: dict[tuple[str, Instance], SeenException] = field(default_factory=dict)
+    """Keyed by type and location, and by the instance. Each service has its own. The one that was printed last is at the end."""
     refreshed_ms: float = 0.0
     transactions: Counter[bool] = field(default_factory=Counter)
     """Transaction counts by outcome. The key is True for committed transactions and False for aborted transactions."""
@@ -679,6 +734,13 @@ class Application:
     """The APIs for which only some requests were sampled. Counts based on these APIs are lower bounds."""
     has_omitted_topics: bool = False
     is_changed: bool = True
+    service: str = ""
+    """Set in the part that is made for one service."""
+
+    @property
+    def key(self) -> str:
+        """The key of its summary."""
+        return part_name(self.name, self.service) if self.service else self.name
 
     @property
     def is_running(self) -> bool:
@@ -720,6 +782,11 @@ class Application:
             before = self.separate_runs()
             self.instances = [instance for instance in self.instances if instance not in instances]
             self.forgotten_runs += before - self.separate_runs()
+        for dropped in instances:
+            heirs = (instance for instance in self.instances if instance.service == dropped.service)
+            # An instance that has not connected may be withdrawn, unless it has ended.
+            if heir := next((each for each in heirs if each.has_connected or each.has_exited), None):
+                heir.inherit(dropped)
 
     def clients(self) -> Iterator[TrackedClient]:
         for instance in self.instances:

@@ -45,7 +45,7 @@ def _doubted(verdict: Verdict, doubt: str) -> Verdict:
 def _problems(application: Application, groups: Mapping[str, GroupLevel], faults: Faults, now_ms: float) -> Iterator[Verdict]:
     yield from faults.pauses.verdicts(application)
     yield from application.causes
-    if application.is_running and (rule := faults.rule_against(application.name, now_ms)) is not None:
+    if application.is_running and (rule := faults.rule_against(application.name, now_ms, application.service)) is not None:
         yield Verdict("waiting", translatable("Rule {rule} is disrupting its {api} requests.").format(rule=rule.rule_id, api=rule.api))
     for consumer in application.consumers.values():
         yield from _consumer_problems(consumer, now_ms)

@@ -51,6 +51,7 @@ def summarize(
     stack_lines = () if stack is None else (stack_sentence(stack),)
     return ApplicationSummary(
         name=application.name,
+        service=application.service,
         status=verdict.status,
         status_reason=without_guesses(verdict.reason) if is_explained else verdict.reason,
         is_certain=verdict.is_certain,

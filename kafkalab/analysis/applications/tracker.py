@@ -20,6 +20,8 @@ from kafkalab.analysis.applications.publishing import Summaries
 from kafkalab.analysis.applications.reports import ReportReader
 from kafkalab.analysis.applications.requests import Sample, read_request
 from kafkalab.analysis.applications.roles import RoleWatch
+from kafkalab.analysis.applications.service_parts import service_parts
+from kafkalab.analysis.applications.services import assign_services
 from kafkalab.analysis.applications.state import (
     Application,
     GroupSession,
@@ -95,6 +97,11 @@ class ApplicationTracker:
     @property
     def summaries(self) -> Mapping[str, ApplicationSummary]:
         return self._summaries.by_name
+
+    @property
+    def active_services(self) -> list[Application]:
+        """Like ``active``, but with a part for each service of an application that is split."""
+        return [part for application in self.active for part in service_parts(application)]
 
     @property
     def dropped(self) -> int:
@@ -237,15 +244,17 @@ class ApplicationTracker:
         return members
 
     def _refresh(self, application: Application, members: Members, now_ms: float) -> None:
+        assign_services(application, now_ms)
         forget_ended(application)
         transactional_ids = sorted({client.transactional_id for client in application.clients() if client.transactional_id})
         states = {name: self._view.get(TransactionKey(name)) for name in transactional_ids}
         application.open_transactions = [name for name, level in states.items() if level is not None and level.state == "Ongoing"]
         application.assignments = {group: {each for member in own for each in member.assignment} for group, own in members.items()}
         application.refreshed_ms = now_ms
-        follow_group_offsets(application, self._view, now_ms)
-        self._role_watch.follow(application, now_ms)
-        self._lag_meter.measure(application)
+        for part in service_parts(application):
+            follow_group_offsets(part, self._view, now_ms)
+            self._role_watch.follow(part, now_ms)
+            self._lag_meter.measure(part)
         settle_retries(application, now_ms)
 
     def _summarize(self, application: Application, now_ms: float) -> None:

@@ -13,8 +13,10 @@ from kafkalab.analysis.findings.skipped import combined, with_skipped_words
 from kafkalab.analysis.findings.suspects import CHECK_IF_BLOCKED
 from kafkalab.analysis.guesses import without_guesses
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary
 from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 SYMPTOM_DELAY_MS: Final = 15_000
 """One problem can be treated as a symptom of another only if they occur at most this far apart."""
@@ -22,18 +24,20 @@ CLOSE_MS_MAX: Final = 10_000
 """How long after its failure a consumer may be seen to leave. KafkaJS first waits up to five seconds for a pending fetch."""
 
 
-def root_causes(findings: Iterable[Finding]) -> list[Finding]:
+def root_causes(findings: Iterable[Finding], summaries: Iterable[ApplicationSummary] = ()) -> list[Finding]:
     """Drop problems that are only symptoms of another problem. Merge problems that differ only in an auto-generated client id."""
-    by_client: defaultdict[str, list[Finding]] = defaultdict(list)
+    owner_of = SummaryIndex(summary for summary in summaries if summary.service).owner_of
+    by_client: defaultdict[tuple[str, str], list[Finding]] = defaultdict(list)
     for finding in findings:
-        by_client[str(Client.of(finding))].append(finding)
+        owner = owner_of(finding)
+        by_client[str(Client.of(finding)), "" if owner == finding.application else owner].append(finding)
     roots: list[Finding] = []
     for related in by_client.values():
         causes = [finding for finding in related if explains(finding.kind).symptoms]
         roots += _merged(finding for finding in related if not any(_hides(cause, finding) for cause in causes))
     printed = sorted((finding for finding in roots if not finding.is_over), key=lambda finding: finding.last_ms)
-    exceptions = {each.application: each.exception for each in printed if each.exception and each.exception.may_be_cause}
-    return [with_skipped_words(_with_exception(finding, exceptions.get(finding.application))) for finding in roots]
+    exceptions = {owner_of(each): each.exception for each in printed if each.exception and each.exception.may_be_cause}
+    return [with_skipped_words(_with_exception(finding, exceptions.get(owner_of(finding)))) for finding in roots]
 
 
 def _with_exception(finding: Finding, exception: ExceptionSummary | None) -> Finding:

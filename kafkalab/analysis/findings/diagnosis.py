@@ -11,6 +11,7 @@ from kafkalab.analysis.applications.pauses import MAY_BE_AT_BREAKPOINT
 from kafkalab.analysis.applications.state import Verdict
 from kafkalab.analysis.findings.advice import adapted
 from kafkalab.analysis.findings.clients import Client
+from kafkalab.analysis.findings.instances import likely_instances, service_instances
 from kafkalab.analysis.findings.pause_effects import follows_from_pause, may_follow_from_breakpoint
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
@@ -118,6 +119,7 @@ class ClientDiagnosis:
         record: tuple[int, int] = (-1, -1),
         other_application: str = "",
         skipped: SkippedRecords | None = None,
+        instances: tuple[str, ...] = (),
     ) -> None:
         """Create or update the finding for the given client and subject.
 
@@ -126,6 +128,7 @@ class ClientDiagnosis:
         :param verdict: the status that the problem gives the application once the finding is a warning.
         :param record: the partition and offset of the record in ``topic`` that the text is about.
         :param skipped: all the records that the group has skipped for this reason. Build it with ``skipped.added``.
+        :param instances: the ids of the instances that it is about. By default, they are inferred from the other arguments.
         """
         cluster = self.cluster
         application = cluster.applications.by_name.get(client.application)
@@ -163,6 +166,9 @@ class ClientDiagnosis:
         # Keep both the earliest and the latest requests. The earliest show how the problem started, and the latest show that it is still
         # occurring.
         del ids[PROOFS_MAX // 2 : -PROOFS_MAX // 2]
+        group = group or ("" if before is None else before.group)
+        if application is not None and not instances:
+            instances = likely_instances(application, client.client_id, group, topic, ids)
         self.findings[client, subject] = Finding(
             kind=self.kind,
             application=client.application,
@@ -173,7 +179,7 @@ class ClientDiagnosis:
             severity=severity or ("hint" if is_young else self.severity),
             setting=name,
             library=cluster.library(client),
-            group=group or ("" if before is None else before.group),
+            group=group,
             topic=topic,
             subject=subject,
             first_ms=first_ms,
@@ -187,6 +193,7 @@ class ClientDiagnosis:
             other_application=other_application,
             lesson=self.lesson,
             skipped=skipped,
+            instances=instances,
         )
 
     def causes(self) -> Iterator[tuple[str, Verdict]]:
@@ -195,13 +202,13 @@ class ClientDiagnosis:
             finding, application = self.findings.get(key), self.cluster.applications.by_name.get(key[0].application)
             if finding is None or application is None or finding.is_over or not finding.is_warning:
                 continue
-            alive = (each for each in application.instances if each.is_alive)
+            alive = (each for each in service_instances(application, finding) if each.is_alive)
             instances = [each for each in alive if self.outlasts_restarts or each.started_ms <= finding.last_ms]
             is_recent = self.cluster.now_ms - finding.last_ms <= CAUSE_LASTS_MS
             # Commits say nothing about an application whose writes are rejected, so a writer recovers only by writing.
             worked_ms = [each.written_ms if "sent" in each.milestones else each.advanced_ms for each in instances]
             if any(is_recent or self.outlasts_restarts or each < finding.last_ms for each in worked_ms):
-                yield application.name, verdict
+                yield application.name, verdict._replace(instances=finding.instances)
 
     def resolve(self, client: Client, subject: str = "") -> None:
         """Called when the cause of a reported problem is gone. A hint is removed, whereas a warning is kept and marked as resolved."""

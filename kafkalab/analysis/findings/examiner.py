@@ -118,7 +118,8 @@ class Examiner:
         :param kind: return only findings of this kind, including any that are normally hidden as symptoms of another finding.
         """
         found = (finding for diagnosis in self._diagnoses if kind in (None, diagnosis.kind) for finding in diagnosis.findings.values())
-        return ranked_findings(self.applications.summaries.values(), root_causes(found))
+        summaries = self.applications.summaries.values()
+        return ranked_findings(summaries, root_causes(found, summaries))
 
     def cut_kinds(self) -> list[str]:
         """Return the kinds of which findings were dropped, because there were too many."""

@@ -9,6 +9,7 @@ from kafkalab.analysis.applications.failures import writes_dead_letters
 from kafkalab.analysis.applications.state import FAILURE_STATUSES, GroupSession, Progress, Reading, Suspect, Verdict
 from kafkalab.analysis.applications.suspects import Suspects
 from kafkalab.analysis.findings.clients import Client
+from kafkalab.analysis.findings.instances import service_instances
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.skipped import added
@@ -93,9 +94,9 @@ class RecordDiagnosis(OutcomeDiagnosis):
         return progress.done_offset == place.offset and (progress.known_lag > 0 or is_held or is_abandoned)
 
     def has_ended(self, finding: Finding) -> bool:
-        """Whether the application of a finding has no process left."""
+        """Whether the application or service of a finding has no process left."""
         application = self.cluster.applications.by_name.get(finding.application)
-        return application is not None and not application.is_alive
+        return application is not None and not any(each.is_alive for each in service_instances(application, finding))
 
     def report_at(
         self,

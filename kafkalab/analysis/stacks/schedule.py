@@ -38,9 +38,8 @@ class SampleSchedule:
     def update(self, summaries: Iterable[ApplicationSummary], findings: Collection[Finding], now_s: float) -> None:
         turns: dict[StalledProcess, _Turn] = {}
         stalls = [finding for finding in findings if finding.kind in STALL_KINDS and not finding.is_over]
-        stalled_names = {finding.application for finding in stalls}
         for summary in summaries:
-            is_found = summary.status == "stuck" or (summary.part_of or summary.name) in stalled_names
+            is_found = summary.status == "stuck" or any(_is_about(summary, finding) for finding in stalls)
             if not is_found and not (summary.status == "ok" and not summary.is_certain and summary.reads):
                 continue
             for process in _processes_of(summary):
@@ -59,6 +58,12 @@ class SampleSchedule:
         if turn := self._turns.get(process):
             turn.due_s = now_s + turn.pause_s
             turn.pause_s = min(2 * turn.pause_s, PAUSE_S_MAX)
+
+
+def _is_about(summary: ApplicationSummary, finding: Finding) -> bool:
+    if finding.application != (summary.part_of or summary.name):
+        return False
+    return not summary.service or any(instance.id in finding.instances for instance in summary.instances)
 
 
 def _processes_of(summary: ApplicationSummary) -> list[StalledProcess]:

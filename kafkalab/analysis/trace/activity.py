@@ -16,9 +16,9 @@ from kafkalab.analysis.trace.wording import SKIPPED_BY_RESET
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import part_name
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, FindingsKey, GroupKey, GroupOffsetKey, Level, LevelKey, TopicKey
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.view import LevelView
 
 MESSAGE_LENGTH_MAX: Final = 120
@@ -55,6 +55,7 @@ class _Groups:
         self._applications: defaultdict[str, dict[str, set[str]]] = defaultdict(dict)
         """The applications of the members, keyed by topic and group."""
         self._in_flight: dict[tuple[str, str, int], InFlightLevel] = {}
+        self._summaries = SummaryIndex(view.of(ApplicationKey).values())
         found = view.get(FindingsKey())
         findings = () if found is None else found.findings
         active = [finding for finding in findings if finding.is_warning and not finding.is_resolved]
@@ -128,8 +129,7 @@ class _Groups:
         return "uncommitted" if known.has_fetched is None else "fetched" if known.has_fetched else "not-fetched"
 
     def _with_status(self, record: TracedRecord, reader: TracedReader) -> TracedReader:
-        part = self._view.get(ApplicationKey(part_name(reader.application, reader.group)))
-        summary = part or self._view.get(ApplicationKey(reader.application))
+        summary = self._summaries.by_key.get(self._summaries.key_of(reader.application, reader.group))
         warning = next((finding.title for finding in self._warnings if _concerns(finding, record, reader)), "")
         reason = reader.skip_reason or next((finding.title for finding in self._skips if self._has_skipped(finding, record, reader)), "")
         status = summary.status if summary is not None and summary.is_certain else None

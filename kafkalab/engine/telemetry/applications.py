@@ -12,7 +12,7 @@ from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.breakpoints import ProcessState
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSample
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import KnownBy
+from kafkalab.engine.telemetry.identity import KnownBy, part_name
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 from kafkalab.engine.telemetry.ledger import FetchMatch, LedgerLevel
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, NodeReport
@@ -239,6 +239,13 @@ class ApplicationSummary(ByFields):
     """The records that its producers rejected before sending them, apart from those that failed during a fault. Only Java clients report
     this, and only every few seconds, so it is a lower bound.
     """
+    service: str = ""
+    """Set if one program runs as several services, such as ``billing`` and ``shipping``. Each has a summary, and all have the same name."""
+
+    @property
+    def key(self) -> str:
+        """A name that no other summary has, such as ``manage.py [billing]``. It differs from ``name`` only for a service."""
+        return part_name(self.name, self.service) if self.service else self.name
 
     @property
     def is_running(self) -> bool:
@@ -261,7 +268,7 @@ class ApplicationSummary(ByFields):
     def __str__(self) -> str:
         runs = f"{self.runs} runs" if self.is_runs_exact else f"about {self.runs} runs"
         details = ", ".join(filter(None, (self.framework, self.library, runs if self.runs > 1 else "")))
-        heading = f"{self.name}  ({details})" if details else self.name
+        heading = f"{self.key}  ({details})" if details else self.key
         reason = self.status_reason if self.is_certain else f"(uncertain) {self.status_reason}"
         status = [f"status {self.status}: {reason}"] if self.status else []
         if not self.is_lag_known:

@@ -93,6 +93,8 @@ class Finding:
     """The records of ``topic`` that ``group`` has skipped. They stay skipped after the finding is resolved, until the group reads them."""
     exception: ExceptionSummary | None = None
     """The exception that the text is about."""
+    instances: tuple[str, ...] = ()
+    """The ids of the application's instances that fit the evidence best. They decide under which of its services it is listed."""
 
     def __post_init__(self) -> None:
         # Derive the application name from the client id, because older recordings do not include the name.

@@ -202,7 +202,7 @@ class NameParts(NamedTuple):
 
 
 def part_name(application: str, group: str) -> str:
-    """Return the name of one group's summary, for an application that may be several programs."""
+    """Return the name of the summary of one group or service, for an application that is split."""
     return f"{application} [{group}]"
 
 

@@ -216,7 +216,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
     def _find_runs(self, name: str) -> list[Run]:
         self._findings.examine()
         named = self._applications_named(name)
-        return runs_named(name, self._runs.runs(), (summary for summary in self._findings.summaries.values() if summary.name in named))
+        return runs_named(name, self._runs.runs(), (summary for summary in self._findings.summaries.values() if summary.key in named))
 
     def _name_of(self, node_id: int) -> str:
         node = self._supervisor.nodes.get(node_id)

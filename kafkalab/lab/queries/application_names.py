@@ -18,4 +18,4 @@ def summaries_named(
     wholes = {summary.name for summary in summaries.values() if not summary.is_group_part}
     names = {*wholes, *others}
     named = applications_named(name, names) | names.intersection(containers)
-    return named | {each.name for each in summaries.values() if each.part_of in named or name in (each.name, each.label or each.name)}
+    return named | {key for key, each in summaries.items() if (each.part_of or each.name) in named or name in (key, each.label or key)}

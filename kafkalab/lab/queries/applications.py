@@ -14,7 +14,7 @@ from kafkalab.engine.common.texts import counted, joined, translatable
 from kafkalab.engine.server.applications.programs import NameClaims
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Status
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import summary_name
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.queries.ledger import LedgerAccess
@@ -63,13 +63,14 @@ class ApplicationQueries(LedgerAccess):
         findings = self.findings()
         wanted = None if name is None else self._applications_named(name)
         published = self._findings.summaries
+        index = SummaryIndex(published.values())
         by_summary: defaultdict[str, list[Finding]] = defaultdict(list)
         for finding in findings:
-            by_summary[summary_name(finding.application, finding.group, published)].append(finding)
+            by_summary[index.owner_of(finding)].append(finding)
         summaries = [
-            replace(summary, findings=tuple(by_summary[summary.name]))
+            replace(summary, findings=tuple(by_summary[summary.key]))
             for summary in sorted(published.values(), key=lambda summary: (summary.started_ms, summary.part_of == summary.name))
-            if wanted is None or summary.name in wanted
+            if wanted is None or summary.key in wanted
         ]
         dropped = self._findings.dropped_applications()
         notice = f"KafkaLab has dropped {counted(dropped, 'application', ',')} that had exited." if dropped else ""
@@ -112,7 +113,7 @@ class ApplicationQueries(LedgerAccess):
         self.flush_telemetry()
         if self._names_dir is not None:
             self._findings.examine()
-            NameClaims(self._names_dir).release(keep=[name for name, summary in self._findings.summaries.items() if summary.is_running])
+            NameClaims(self._names_dir).release(keep=[summary.name for summary in self._findings.summaries.values() if summary.is_running])
         self._findings.clear_applications()
 
     @query(read_only=False)

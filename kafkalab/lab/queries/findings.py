@@ -9,7 +9,7 @@ from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.common.texts import counted, translatable
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import part_name
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.queries.requests import CapturedRequests, CaptureRefused
 from kafkalab.lab.query import query
@@ -47,11 +47,12 @@ class ClientFindings(CapturedRequests):
         self.flush_telemetry()
         findings = self._findings.examine() if kind is None else self._findings.of_kind(kind)
         wanted = None if app is None else self._applications_named(app, (finding.application for finding in findings))
+        index = SummaryIndex(self._findings.summaries.values())
         matches = [
             finding
             for finding in findings
             if client in (None, finding.client_id, *finding.other_client_ids)
-            and (wanted is None or finding.application in wanted or part_name(finding.application, finding.group) in wanted)
+            and (wanted is None or finding.application in wanted or index.owner_of(finding) in wanted)
             and group in (None, finding.group)
         ]
         cut_kinds = ", ".join(cut for cut in self._findings.cut_kinds() if kind in (None, cut))

@@ -12,8 +12,8 @@ from kafkalab.engine.common.texts import counted, translatable
 from kafkalab.engine.protocol.names import UnknownName, api_named
 from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.server.applications.programs import NameClaims
-from kafkalab.engine.telemetry.identity import part_name
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RequestRing, RingUpdate
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.queries.application_names import summaries_named
@@ -95,12 +95,13 @@ class CapturedRequests:
         history.update(self.read_requests(history.cursor, sync=True))
         rows = list(history.all_rows())
         applications = None if app is None else self._applications_named(app, (row.application for row in rows))
+        index = SummaryIndex(self._findings.summaries.values())
         matches = wanted.select(
             row
             for row in rows
             if (connections or row.api_key >= 0)
             and (api_keys is None or row.api_key in api_keys)
-            and (applications is None or _is_from(row, applications))
+            and (applications is None or _is_from(row, applications, index))
             and client in (None, row.client_id)
             and (topic is None or topic in row.topics)
             and (group is None or group in row.concerned_groups)
@@ -114,7 +115,7 @@ class CapturedRequests:
         aliased = set(container_aliases(self._names_dir).get(name, ()))
         if self._names_dir is not None:
             claims = NameClaims(self._names_dir)
-            aliased.update(application for application in summaries if claims.has_alias(application, name))
+            aliased.update(summary.name for summary in summaries.values() if claims.has_alias(summary.name, name))
         return summaries_named(name, summaries, others, aliased)
 
     def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None, *, overwrite: bool = False) -> int:
@@ -177,5 +178,6 @@ class CapturedRequests:
             raise HostError(translatable("Request capture is off. Call capture() first."))
 
 
-def _is_from(row: Row, applications: set[str]) -> bool:
-    return row.application in applications or any(part_name(row.application, group) in applications for group in row.groups)
+def _is_from(row: Row, applications: set[str], index: SummaryIndex) -> bool:
+    keys = (index.key_of(row.application, group, row.instance) for group in row.groups or ("",))
+    return row.application in applications or not applications.isdisjoint(keys)

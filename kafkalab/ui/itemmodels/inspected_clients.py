@@ -32,7 +32,7 @@ from kafkalab.ui.theme.formats import (
 _APIS_LISTED_MAX = 16
 
 
-def inspect_group(group: Group, now_ms: float) -> Inspection:
+def inspect_group(model: ClusterModel, group: Group, now_ms: float) -> Inspection:
     """Build the inspector content for a consumer group and its members."""
     sign = group.sign
     shown = Inspection(group.group_id, f"{sign.glyph} {group.standing}", sign.tone)
@@ -66,7 +66,7 @@ def inspect_group(group: Group, now_ms: float) -> Inspection:
             group.member_names[member.member_id],
             trn("{n} partition", "{n} partitions", len(member.assignment)) if member.assignment else group.unassigned_word,
             Tone.TEXT if member.assignment else Tone.WARN,
-            link=Link.application(member.application) if member.instance else None,
+            link=Link.application(model.listed_name(member.application, instance=member.instance)) if member.instance else None,
             tip=f"{member.member_id} · {member.client_host}",
         )
         for member in group.members
@@ -188,8 +188,8 @@ def inspect_connection(model: ClusterModel, connection: Connection) -> Inspectio
         Fact(tr("received"), f"{format_bytes(level.bytes_in)} · {format_byte_rate(connection.bytes_in.rate)}"),
         Fact(tr("sent"), f"{format_bytes(level.bytes_out)} · {format_byte_rate(connection.bytes_out.rate)}"),
     ]
-    if level.application in model.applications:
-        shown.facts.insert(0, Fact(tr("application"), model.label_of(level.application), link=Link.application(level.application)))
+    if (name := model.listed_name(level.application, instance=level.instance)) in model.applications:
+        shown.facts.insert(0, Fact(tr("application"), model.label_of(name), link=Link.application(name)))
     if level.acks is not None:
         shown.facts.append(Fact(with_terms("acks"), "all" if level.acks == -1 else str(level.acks)))
     if level.producer_id >= 0:

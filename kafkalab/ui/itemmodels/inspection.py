@@ -42,7 +42,7 @@ def inspect(model: ClusterModel, link: Link | None, now_ms: float, *, hides_stat
             return None if topic is None else inspect_topic(model, topic)
         case LinkKind.GROUP:
             group = model.groups.get(link.name)
-            return None if group is None else inspect_group(group, now_ms)
+            return None if group is None else inspect_group(model, group, now_ms)
         case LinkKind.TRANSACTION:
             transaction = model.transactions.get(link.name)
             return None if transaction is None else inspect_transaction(model, transaction, now_ms)

@@ -166,7 +166,7 @@ def application_face(cluster: ClusterModel, application: Application, *, hides_s
         # Collapse the application's row by default if it has a single group with the same name as the application. The group's row would
         # add no information.
         starts_expanded=len(cluster.applications) + len(cluster.groups) <= UNFOLDED_MAX
-        and application.groups not in ((application.name,), (application.label,)),
+        and application.groups not in ((application.name,), (application.label,), (application.service,)),
     )
 
 

@@ -42,17 +42,17 @@ class ShownReader(NamedTuple):
 
 def writer_link(cluster: ClusterModel, record: TracedRecord) -> Link | None:
     """Link to the application that wrote a record, if it has a page."""
-    return Link.application(record.writer) if record.writer in cluster.applications else None
+    name = cluster.listed_name(record.writer, written_topic=record.topic)
+    return Link.application(name) if name in cluster.applications else None
 
 
 def shown_readers(cluster: ClusterModel, record: TracedRecord, *, hides_status: bool) -> list[ShownReader]:
     """Describe a record's readers. An application that reads the record with several groups is named by those groups."""
     applications, shown = [reader.application for reader in record.readers], []
     for reader in record.readers:
+        name = cluster.listed_name(reader.name, reader.group)
         is_by_group = bool(reader.group) and (not reader.application or applications.count(reader.application) > 1)
-        label, link = (
-            (reader.group, Link.group(reader.group)) if is_by_group else (cluster.label_of(reader.name), Link.application(reader.name))
-        )
+        label, link = (reader.group, Link.group(reader.group)) if is_by_group else (cluster.label_of(name), Link.application(name))
         told = reader._replace(status=None, warning="", skip_reason="", exception=None) if hides_status else reader
         tone = _tone(told)
         words = f"{_GLYPHS[tone]} {tr_message(reader_words(record, told))}"

@@ -32,6 +32,7 @@ from kafkalab.engine.telemetry.runs import OutputPrinted
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.capabilities import Capability, capabilities_of
 from kafkalab.ui.model.core.changes import ChangeSet, Part
@@ -353,16 +354,31 @@ class ClusterModel:
     def label_of(self, name: str) -> str:
         """Return the name to display for an application."""
         application = self.applications.get(name)
-        return name if application is None else application.label
+        if application is not None:
+            return application.label
+        return application_labels({*self.applications, name})[name] if self._applications.index.is_split(name) else name
 
     def exact_name(self, name: str) -> str:
         """Return the name with which a rule or filter selects only this application, or the clients that it is a part of."""
         application = self.applications.get(name)
         return exact_name(name if application is None else application.shared_name, self.applications)
 
-    def listed_name(self, application: str, group_id: str) -> str:
-        """Return the name under which an application's work in a group is listed."""
+    def listed_name(self, application: str, group_id: str = "", instance: str = "", written_topic: str = "") -> str:
+        """Return the name under which an application's work in a group, in a process or on a topic is listed."""
+        if self._applications.index.is_split(application):
+            return self._applications.index.key_of(application, group_id, instance, written_topic)
         return summary_name(application, group_id, self.applications)
+
+    def listed_as(self, application: str, written_topic: str = "") -> list[Application]:
+        """Return an application or else its services, preferring those that write to a topic."""
+        names = self._applications.index.keys_of(application, written_topic=written_topic)
+        return [self.applications[name] for name in names if name in self.applications]
+
+    def owner_of(self, finding: Finding) -> str:
+        """Return the name under which a finding is listed."""
+        if self._applications.index.is_split(finding.application):
+            return self._applications.index.owner_of(finding)
+        return self.listed_name(finding.application, finding.group)
 
     def _label_in_events(self, name: str) -> str:
         """Like :meth:`label_of`, but also for an application whose first summary has not arrived yet."""
@@ -374,9 +390,12 @@ class ClusterModel:
             self.groups[group_id].member_names = self._member_names(group_id, self.label_of)
 
     def _member_names(self, group_id: str, label_of: Callable[[str], str]) -> dict[str, str]:
+        def member_label(name: str) -> str:
+            return label_of(self.listed_name(name, group_id) if self._applications.index.is_split(name) else name)
+
         log, group = self._groups.rebalance_logs.get(group_id), self.groups.get(group_id)
         current = {member.member_id: MemberOrigin.of(member) for member in (group.members if group else ())}
-        return distinct_member_names(current | (log.origins if log else {}), current, label_of)
+        return distinct_member_names(current | (log.origins if log else {}), current, member_label)
 
     def application_of(self, member: lv.GroupMemberLevel) -> str:
         """Return the name of a group member's application. Unlike ``member.application``, this name remains available after the group moves
@@ -545,10 +564,11 @@ class ClusterModel:
         if not self.is_skimming or change.touches(Part.RATES, Part.CLIENTS, Part.GROUPS, Part.TOPICS, Part.RUNS):
             self._applications.update(self.connections.values(), self.groups, self.topics, now_ms, change)
         if Part.FINDINGS in change:
-            self.findings = self.memory.without_forgotten(self._reported_findings)
+            self.findings = self.memory.without_forgotten(self._reported_findings, self._applications.index)
         if Part.APPLICATIONS in change:
             self._name_members(self.groups)
-            self._clients.relabel({name: application.label for name, application in self.applications.items()}, self.groups, change)
+            names = {*self.applications, *(application.shared_name for application in self.applications.values())}
+            self._clients.relabel({name: self.label_of(name) for name in names}, self.groups, change)
         if change.touches(Part.APPLICATIONS, Part.STATUSES, Part.FINDINGS):
             summaries = (application.summary for application in self.applications.values())
             self.problems = ranked_problems(filter(None, summaries), self.findings)
@@ -634,7 +654,7 @@ class ClusterModel:
             self.waits_at_breakpoints = waiting is not None and waiting.is_on
         for key, process in kinds.of(ClientProcessKey):
             if process is not None and process.is_held:
-                self.held_processes[key.instance] = process.application
+                self.held_processes[key.instance] = self.listed_name(process.application, instance=key.instance)
             else:
                 self.held_processes.pop(key.instance, None)
         if kinds.touches(BreakpointWaitKey, ClientProcessKey):
@@ -666,7 +686,7 @@ class ClusterModel:
         if is_away:
             if node.is_broker:
                 running = (application for application in self.applications.values() if application.is_running)
-                written = frozenset((application.name, topic) for application in running for topic in application.writes)
+                written = frozenset((application.shared_name, topic) for application in running for topic in application.writes)
                 led = {partition.topic_partition for partition in self._partitions.hosted_by(node_id) if partition.leader == node_id}
                 self._outages.begin(node_id, Outage(at_ms, self._clients.writers(at_ms), written, led))
             if node.is_down:

@@ -341,7 +341,11 @@ class WindowContext(QObject):
         self.stage.banner.dismiss_remark()
         if link.kind is LinkKind.CLIENT and (client := self.cluster.clients.get(link.name)) is not None and client.application:
             # A client is shown on its application's page.
-            link = Link.application(client.application)
+            levels = (self.cluster.connections[key].level for key in client.connections if key in self.cluster.connections)
+            link = Link.application(self.cluster.listed_name(client.application, instance=next((each.instance for each in levels), "")))
+        if link.kind is LinkKind.APPLICATION and not self.cluster.exists(link):
+            # A program that is split has no page of its own.
+            link = next((service.link for service in self.cluster.listed_as(link.name)), link)
         if link.kind is not LinkKind.FAILOVER:
             self.selection.select(link)
         self.show_page(*self.home_of(link))

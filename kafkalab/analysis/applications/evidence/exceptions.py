@@ -13,6 +13,7 @@ from kafkalab.analysis.applications.evidence.fetched import READ_DELAY_MS, Commi
 from kafkalab.analysis.applications.evidence.links import Link, Linker, printable
 from kafkalab.analysis.applications.evidence.runs import TrackedRun
 from kafkalab.analysis.applications.lifecycle import KnownApplications
+from kafkalab.analysis.applications.services import assign_services
 from kafkalab.analysis.applications.state import Instance, SeenException, entry
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.engine.common.texts import joined, translatable
@@ -22,7 +23,7 @@ from kafkalab.engine.telemetry.runs import Run, RunKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
 EXCEPTIONS_MAX: Final = 5
-"""How many different exceptions are kept for one application. Each is repeated in every update of its summary."""
+"""How many different exceptions are kept for one application or service. Each is repeated in every update of its summary."""
 RECORDS_MAX: Final = 50
 RANGES_MAX: Final = 64
 WAITING_MAX: Final = 200
@@ -88,10 +89,13 @@ class ExceptionTracker:
                 history.follow(instance, now_ms)
             # A connection is reported as closed only after its last fetch.
             is_over = not tracked.run.is_running and not any(instance.connections for instance in tracked.instances)
+            if output.recent:
+                for application in {instance.application for instance in tracked.instances}:
+                    assign_services(application, now_ms)
             while output.recent and (is_over or now_ms - output.recent[0].at_ms >= FETCH_REPORTED_MS):
                 self._attribute(output, output.recent.popleft(), linker)
             if output.unclaimed:
-                self._place_unclaimed(output)
+                self._place_unclaimed(output, now_ms)
             if not self._awaits_report(tracked, now_ms):
                 tracked.apply_exit()
 
@@ -115,7 +119,7 @@ class ExceptionTracker:
 
     def _attribute(self, output: _Output, event: ExceptionPrinted, linker: Linker) -> None:
         links = {}
-        for instance in _possible_sources(output.tracked, event):
+        for instance in _among_services(_possible_sources(output.tracked, event)):
             ranges = fetched_ranges(instance, self._deliveries, output.commits[instance], output.tracked.since_ms, event.at_ms)
             links[instance] = linker.link(event.exception, instance, ranges)
         if not links:
@@ -130,12 +134,13 @@ class ExceptionTracker:
             link = link._replace(match=link.match._replace(is_conclusive=False))
         _count(instance, event, link)
 
-    def _place_unclaimed(self, output: _Output) -> None:
+    def _place_unclaimed(self, output: _Output, now_ms: float) -> None:
         tracked = output.tracked
         tracked.follow(self._known, has_unclaimed_error=True)
         main = tracked.main
         if main is None:
             return
+        assign_services(main.application, now_ms)
         is_stand_in = main is tracked.stand_in
         for event in output.unclaimed:
             if not is_stand_in or output.shown_unclaimed is None or event.at_ms > output.shown_unclaimed.at_ms:
@@ -159,6 +164,12 @@ def _possible_sources(tracked: TrackedRun, event: ExceptionPrinted) -> Sequence[
     # A consumer that fails is closed first, whereas a script that has just fed it is not the source.
     closed = [instance for instance in just_ended if "fetched" in instance.milestones]
     return [instance for instance in named if instance in alive or instance in just_ended] or named[-1:] or [*alive, *closed]
+
+
+def _among_services(instances: Sequence[Instance]) -> Sequence[Instance]:
+    """Prefer a consumer that has ended to the other services of its program. They have the same files, and often the same records."""
+    ended = [each for each in instances if each.service and each.ended_ms is not None and "fetched" in each.milestones]
+    return [each for each in instances if each in ended or all(each.application is not other.application for other in ended)]
 
 
 def _is_named_in(exception: PrintedException, instance: Instance) -> bool:
@@ -185,8 +196,10 @@ def _count(instance: Instance, event: ExceptionPrinted, link: Link) -> None:
     exception = event.exception
     if _repeats_last_message(instance, event):
         return
-    earlier = application.exceptions.pop(exception.key, None)
-    summary = ExceptionSummary(exception, 0, event.at_ms, event.at_ms) if earlier is None else earlier.summary
+    summary = ExceptionSummary(exception, 0, event.at_ms, event.at_ms)
+    for key, seen in _exceptions_of_service(instance).items():
+        if seen.summary.latest.key == exception.key:
+            summary = application.exceptions.pop(key).summary
     records = [*summary.records, *filter(None, [link.record])]
     summary = ExceptionSummary(
         exception,
@@ -202,5 +215,11 @@ def _count(instance: Instance, event: ExceptionPrinted, link: Link) -> None:
         summary = summary._replace(
             matching=link.match.records[:RECORDS_MAX], evidence=link.match.evidence, field=printable(link.match.field)
         )
-    entry(application.exceptions, exception.key, lambda: SeenException(summary, instance), EXCEPTIONS_MAX)
+    entry(application.exceptions, (exception.key, instance), lambda: SeenException(summary, instance))
+    for key in list(_exceptions_of_service(instance))[:-EXCEPTIONS_MAX]:
+        del application.exceptions[key]
     application.is_changed = True
+
+
+def _exceptions_of_service(instance: Instance) -> dict[tuple[str, Instance], SeenException]:
+    return {key: seen for key, seen in instance.application.exceptions.items() if seen.instance.service == instance.service}

@@ -18,7 +18,11 @@ AUTO_COMMIT_MS: Final = 6_000
 
 def exceptions_of(application: Application, verdict: Verdict) -> tuple[ExceptionSummary, ...]:
     """Return the exceptions, latest first."""
-    return tuple(_as_of_now(application, seen, verdict) for seen in reversed(application.exceptions.values()))
+    latest: dict[str, SeenException] = {}
+    for seen in reversed(application.exceptions.values()):
+        # Two services that turn out to be one may both have printed it.
+        latest.setdefault(seen.summary.latest.key, seen)
+    return tuple(_as_of_now(application, seen, verdict) for seen in latest.values())
 
 
 def committed_offset(application: Application, record: RecordPosition) -> int:

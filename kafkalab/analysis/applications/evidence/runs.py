@@ -6,8 +6,9 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.analysis.applications.lifecycle import KnownApplications, end
-from kafkalab.analysis.applications.state import Instance
-from kafkalab.engine.telemetry.identity import applications_named
+from kafkalab.analysis.applications.state import Command, Instance
+from kafkalab.analysis.applications.subcommands import subcommand_of
+from kafkalab.engine.telemetry.identity import applications_named, part_name
 from kafkalab.engine.telemetry.runs import Run
 
 RUN_IDS_MAX: Final = 10
@@ -89,7 +90,8 @@ class TrackedRun:
         if run.origin == "log":
             connected = [name for name, application in known.by_name.items() if "connected" in application.milestones]
             named = (known.by_name[name] for name in sorted(applications_named(run.name, connected)))
-            return [instance for application in named for instance in application.instances if instance.has_connected]
+            found = [instance for application in named for instance in application.instances] or _service_named(run.name, known)
+            return [instance for instance in found if instance.has_connected]
         instances = (instance for application in known.by_name.values() for instance in application.instances)
         return [each for each in instances if each.has_connected and self._includes(each) and self._overlaps(each)]
 
@@ -110,6 +112,12 @@ class TrackedRun:
         application = instance.application
         if self.run.origin != "log":
             instance.run_id = self.run.id
+            instance.is_audited = self.run.origin == "audit"
+            if self.is_one_application and instance.command is None:
+                instance.command = Command(subcommand_of(self.run.command))
+                application.is_changed = True
+        elif self.run.id not in instance.log_run_ids:
+            instance.log_run_ids = (*instance.log_run_ids, self.run.id)[-RUN_IDS_MAX:]
         instance.is_watched_container = bool(self.run.container)
         if self.run.container and self.run.state == "running":
             instance.has_exited = False
@@ -137,7 +145,7 @@ class TrackedRun:
         main = self.main
         for instance in filter(None, (*self.instances, self.stand_in)):
             # A wrapper such as npm passes on the status of its only application.
-            is_wrapped = len({each.application for each in self.instances}) <= 1
+            is_wrapped = len({(each.application, each.service) for each in self.instances}) <= 1
             has_status = bool(run.container) or (instance is main and (instance.pid == run.pid or is_wrapped))
             before = instance.exit_status, instance.was_stopped
             instance.was_stopped = run.state in ("stopping", "stopped")
@@ -147,3 +155,9 @@ class TrackedRun:
                 instance.exit_status = run.exit_status
                 end(instance, has_exited=True)
             instance.application.is_changed |= before != (instance.exit_status, instance.was_stopped)
+
+
+def _service_named(key: str, known: KnownApplications) -> list[Instance]:
+    """Return a service's instances. Until a second service has connected, only their groups identify them."""
+    instances = (instance for name, application in known.by_name.items() if key.startswith(name) for instance in application.instances)
+    return [each for each in instances if any(key == part_name(each.application.name, name) for name in (each.service, *each.groups))]

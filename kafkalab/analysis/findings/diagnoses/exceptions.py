@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.applications.evidence.relevance import code_place
+from kafkalab.analysis.applications.service_parts import service_parts
 from kafkalab.analysis.applications.state import Application
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
@@ -38,14 +39,17 @@ class ExceptionInOutput(OutcomeDiagnosis):
 
     def review(self) -> None:
         for application in self.cluster.applications.active:
-            summary = self.cluster.applications.summaries.get(application.name)
-            if summary is None or not (summary.exceptions or self.findings):
+            if not (application.exceptions or self.findings):
                 continue
             client = Client(application.name, "")
-            exceptions = [exception for exception in summary.exceptions if exception.may_be_cause or not exception.is_of_earlier_start]
-            current = {exception.latest.key for exception in exceptions}
-            for exception in exceptions:
-                self._follow(client, exception, application)
+            current = set()
+            for part in service_parts(application):
+                summary = self.cluster.applications.summaries.get(part.key)
+                exceptions = () if summary is None else summary.exceptions
+                for exception in exceptions:
+                    if exception.may_be_cause or not exception.is_of_earlier_start:
+                        current.add(_subject(exception, part))
+                        self._follow(client, exception, part)
             for owner, key in list(self.findings):
                 if owner == client and key not in current:
                     self.resolve(client, key)
@@ -54,7 +58,7 @@ class ExceptionInOutput(OutcomeDiagnosis):
                 self.resolve(client, key)
 
     def _follow(self, client: Client, exception: ExceptionSummary, application: Application) -> None:
-        before = self.findings.get((client, exception.latest.key))
+        before = self.findings.get((client, _subject(exception, application)))
         # The summary has the stack trace, and every change to any finding would repeat it.
         exception = exception._replace(latest=exception.latest._replace(text=""))
         if exception.last_ms <= self.cleared_ms or (before is not None and before.exception == exception):
@@ -64,7 +68,7 @@ class ExceptionInOutput(OutcomeDiagnosis):
             self._report(client, exception, application)
 
     def _report(self, client: Client, exception: ExceptionSummary, application: Application) -> None:
-        key = exception.latest.key
+        key = _subject(exception, application)
         record = exception.record
         advice = None
         if exception.may_be_cause:
@@ -82,8 +86,14 @@ class ExceptionInOutput(OutcomeDiagnosis):
             advice=advice,
             since_ms=exception.first_ms,
             record=(-1, -1) if record is None else (record.partition, record.offset),
+            instances=tuple(instance.id for printed, instance in application.exceptions if printed == exception.latest.key),
         )
         self.findings[client, key] = replace(self.findings[client, key], exception=exception)
+
+
+def _subject(exception: ExceptionSummary, application: Application) -> str:
+    """Two services of one program can fail at the same line."""
+    return f"{exception.latest.key} {application.service}" if application.service else exception.latest.key
 
 
 def _sentence(client: Client, exception: ExceptionSummary) -> str:

@@ -46,7 +46,7 @@ class InjectedFault(ClientDiagnosis):
                 "until it reconnects."
             ).format(rule=streak.rule_id, api=streak.api, client=client, node=streak.silent_node_id)
         deed = Deed(translatable("End the fault"), "remove_rule", (("rule_id", streak.rule_id), ("disconnect", True)))
-        self.report(client, text, subject=str(streak.rule_id), deed=deed, since_ms=streak.first_ms)
+        self.report(client, text, subject=str(streak.rule_id), deed=deed, since_ms=streak.first_ms, instances=(streak.instance,))
 
 
 DIAGNOSES: Final = (InjectedFault,)

@@ -12,6 +12,7 @@ from kafkalab.analysis.findings.diagnosis import listed, seconds
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 
 @dataclass(slots=True)
@@ -102,7 +103,8 @@ class StoppedWriting(OutcomeDiagnosis):
 
     def _report(self, instance: Instance, output: _Output, consumers: list[Consumer]) -> None:
         topic = _main_input(output)
-        summary = self.cluster.applications.summaries.get(instance.application.name)
+        index = SummaryIndex(self.cluster.applications.summaries.values())
+        summary = index.by_key.get(index.key_of(instance.application.name, instance=instance.id))
         consumer = next((each for each in consumers if any(reading.topic == topic for reading in each.readings)), consumers[0])
         client = client_key(consumer.client)
         # During a fault, the records may be waiting in the producer's buffer.

@@ -12,6 +12,7 @@ from kafkalab.analysis.applications.state import SETUP_APIS, Verdict
 from kafkalab.analysis.error_catalog import advice_of, is_recoverable, reason_of, setting_of
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import CAUSE_LASTS_MS, EVERY_API, ClientDiagnosis, listed
+from kafkalab.analysis.findings.instances import service_instances
 from kafkalab.analysis.findings.libraries import KAFKAJS
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.rejections import Rejection, Rejections
@@ -42,7 +43,9 @@ def _affects_status(cluster: ClusterMirror, finding: Finding | None) -> bool:
     if finding is None or finding.is_over or not finding.is_warning:
         return False
     application = cluster.applications.by_name.get(finding.application)
-    return application is not None and any(each.is_alive and each.started_ms <= finding.last_ms for each in application.instances)
+    return application is not None and any(
+        each.is_alive and each.started_ms <= finding.last_ms for each in service_instances(application, finding)
+    )
 
 
 class RejectedRequest(ClientDiagnosis):
@@ -109,7 +112,7 @@ class RejectedRequest(ClientDiagnosis):
             if _affects_status(self.cluster, self.findings.get((client, error))):
                 verdicts = filter(None, map(self._verdict, rejections))
                 if (verdict := max(verdicts, key=lambda verdict: verdict.is_certain, default=None)) is not None:
-                    yield client.application, verdict
+                    yield client.application, verdict._replace(instances=self.findings[client, error].instances)
 
     def _is_handled(self, rejection: Rejection) -> bool:
         """Whether an error is only the response to a read-only request, which the application has accepted."""
@@ -318,7 +321,7 @@ class RejectedConnection(ClientDiagnosis):
         for (client, _), closing in self._closings.items():
             if _affects_status(self.cluster, self.findings.get((client, closing.listener))):
                 if (verdict := self._verdict(client, closing)) is not None:
-                    yield client.application, verdict
+                    yield client.application, verdict._replace(instances=self.findings[client, closing.listener].instances)
 
     def _verdict(self, client: Client, closing: _ClosedConnection) -> Verdict | None:
         age_ms = self.cluster.now_ms - closing.closed_ms

@@ -9,6 +9,7 @@ from typing import Final
 from kafkalab.analysis.applications.state import SETUP_APIS, GroupSession, Instance, Reading, TrackedClient, Verdict
 from kafkalab.analysis.findings.bursts import Bursts
 from kafkalab.analysis.findings.diagnosis import listed, seconds
+from kafkalab.analysis.findings.instances import service_instances
 from kafkalab.analysis.findings.libraries import JAVA
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import Recent
@@ -34,17 +35,16 @@ def _evidence(client: TrackedClient) -> list[RequestId]:
 
 class _RunDiagnosis(OutcomeDiagnosis):
     def _latest_runs(self) -> Iterator[Instance]:
-        """Yield the latest instance of each application, provided that the instance was observed from its start and was not affected by a
-        fault.
-        """
-        for application in self.cluster.applications.active:
+        """Yield the latest instance of each application or service, if it was seen from its start and no fault has affected it."""
+        for application in self.cluster.applications.active_services:
             instance = application.latest
             if instance.started_ms > self.cleared_ms and instance.is_seen_from_start and not self.cluster.excuses(application.name):
                 yield instance
 
     def _resolve_all(self, instance: Instance) -> None:
-        for client, subject in list(self.findings):
-            if client.application == instance.application.name:
+        application = instance.application
+        for (client, subject), finding in list(self.findings.items()):
+            if client.application == application.name and instance in service_instances(application, finding):
                 self.resolve(client, subject)
 
 

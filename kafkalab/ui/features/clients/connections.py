@@ -45,8 +45,10 @@ def _fetched(connection: Connection) -> str:
 
 def _client_name(cluster: ClusterModel, connection: Connection) -> str:
     """Name a connection's client. If its application has several instances, say which one."""
-    level, application = connection.level, cluster.applications.get(connection.level.application)
-    name = full_client_name(level.application, level.client_id, cluster.label_of(level.application))
+    level = connection.level
+    listed = cluster.listed_name(level.application, instance=level.instance)
+    application = cluster.applications.get(listed)
+    name = full_client_name(level.application, level.client_id, cluster.label_of(listed))
     return f"{name} · {instance_words(level.instance)}" if application is not None and len(application.instances) > 1 else name
 
 

@@ -98,7 +98,9 @@ def install(context: WindowContext) -> None:
     def show_client(name: str) -> bool:
         applications = context.cluster.applications
         with_client_id = [application for application in applications.values() if name in application.client_ids]
-        found = applications.get(name) or max(with_client_id, key=lambda application: application.seen_ms, default=None)
+        found = next(iter(context.cluster.listed_as(name)), None) or max(
+            with_client_id, key=lambda application: application.seen_ms, default=None
+        )
         if found is not None:
             context.stage.choose_tab(CLIENT, "requests")
             context.show_link(found.link)

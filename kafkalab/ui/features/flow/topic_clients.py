@@ -139,16 +139,18 @@ def producers_of(
     """Describe the applications that write to a topic, sorted by name."""
     writing: defaultdict[str, list[Connection]] = defaultdict(list)
     # Captured writes outlive an application that has been forgotten.
-    recent = (write for write in writes if cluster.now_ms - write.at_ms < PRODUCER_KEPT_MS and write.application in cluster.applications)
+    recent = (write for write in writes if cluster.now_ms - write.at_ms < PRODUCER_KEPT_MS and cluster.listed_as(write.application))
     acks = {write.application: write.acks for write in recent}
     for connection in _client_connections(cluster):
         if topic in connection.level.writes and connection.level.acks is not None:
             writing[connection.level.application].append(connection)
             acks[connection.level.application] = connection.level.acks
-    known = {name for name, each in cluster.applications.items() if (each.is_running or keeps_exited) and topic in each.writes}
+    known = {each.shared_name for each in cluster.applications.values() if (each.is_running or keeps_exited) and topic in each.writes}
     producers = []
     for name in sorted(known.union(acks) - {USER}):
-        application = cluster.applications.get(name) or Application(name)
+        # Captured writes name only the program, so its services share a card.
+        writers = cluster.listed_as(name, topic)
+        application = max(writers, key=lambda each: each.is_running, default=None) or Application(name)
         details = [f"acks={'all' if acks[name] < 0 else acks[name]}"] if name in acks else []
         status = application.shown_status(is_hidden=hides_status)
         if status.is_notable:
@@ -163,7 +165,8 @@ def producers_of(
         detail, tone = " · ".join(details), status.sign.tone if status.is_notable else Tone.MUTED
         if application.is_running and not hides_status and not status.is_notable:
             detail, tone = write_trouble((write for write in writes if write.application == name), cluster.now_ms) or (detail, tone)
-        producers.append(Producer(name, application.label, detail, application.link, application.is_running, busy, tone, status.reason))
+        label = cluster.label_of(name) if len(writers) > 1 else application.label
+        producers.append(Producer(name, label, detail, application.link, application.is_running, busy, tone, status.reason))
     return tuple(producers)
 
 
@@ -181,7 +184,7 @@ def groups_of(
             groups.append(described if hides_status else _with_status(described, readers_of(cluster, group.group_id)))
     if standalone := _standalone_consumers(cluster, topic, reading):
         described = ConsumerGroup("", tr("No group"), None, "", Tone.MUTED, standalone)
-        readers = [found for consumer in standalone if (found := cluster.applications.get(consumer.application))]
+        readers = [found for consumer in standalone if (found := cluster.applications.get(consumer.link.name))]
         groups.append(described if hides_status else _with_status(described, readers))
     return tuple(groups)
 
@@ -296,10 +299,14 @@ def _standalone_consumers(cluster: ClusterModel, topic: str, reading: Sequence[C
                 by_client[client.key].append(connection)
     consumers = []
     for key, connections in sorted(by_client.items()):
-        level, link = connections[0].level, Link.application(connections[0].level.application)
+        level = connections[0].level
+        name = cluster.listed_name(level.application, instance=level.instance)
+        link = Link.application(name)
         partitions = tuple(sorted({number for connection in connections for name, number in connection.level.reads if name == topic}))
         busy = frozenset(connection.node_id for connection in connections if connection.fetched.rate)
-        name, detail = level.application, _partition_list(partitions)
+        detail = _partition_list(partitions)
         lag = partitions_lag(cluster, [cluster.applications[name]] if name in cluster.applications else [], "", topic, partitions)
-        consumers.append(Consumer(("", key), cluster.label_of(name), name, level.client_id, link, partitions, detail, lag, busy))
+        consumers.append(
+            Consumer(("", key), cluster.label_of(name), level.application, level.client_id, link, partitions, detail, lag, busy)
+        )
     return tuple(consumers)

@@ -22,7 +22,7 @@ def involved_application(cluster: ClusterModel) -> Application | None:
     Return None if only the cluster itself has a problem. If neither the cluster nor any application has a problem, return the application
     that ran last.
     """
-    hit_by_rule = {hit.application for hit in cluster.events.find(RuleHit)}
+    hit_by_rule = {cluster.listed_name(hit.application, instance=hit.instance) for hit in cluster.events.find(RuleHit)}
 
     def evidence(application: Application) -> tuple[bool, ...]:
         scope = Scope.of_application(application)

@@ -145,6 +145,11 @@ class RequestsView(QWidget):
             return ApplicationScope("", group.group_id)
         if application is not None and application.is_group_part and group is not None:
             return ApplicationScope("", group.group_id)
+        if application is not None and application.service:
+            services = self._context.cluster.listed_as(application.shared_name)
+            others = filter(None, (each.summary for each in services if each is not application))
+            instances = frozenset(instance.id for summary in others for instance in summary.instances)
+            return ApplicationScope(application.shared_name, other_instances=instances)
         return ApplicationScope("" if application is None else application.name)
 
     def _ask(self) -> None:

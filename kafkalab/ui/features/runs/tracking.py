@@ -7,6 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QObject, QTimer
 
+from kafkalab.analysis.applications.subcommands import subcommand_of
 from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
@@ -28,14 +29,16 @@ class Tracking(QObject):
         self._context = context
         self._launcher = context.services.launcher
         self._owners: dict[str, list[Application]] = {}  # keyed by run id
-        self._new: set[SavedRun] = set()  # the commands that have never connected in their current form
+        self._new: dict[SavedRun, list[SavedRun]] = {}
+        """The commands that have never worked in their current form, each with the stopped commands that it may replace."""
         self._awaited: SavedRun | None = None
         # This signal comes before the page notices that its application is gone.
         context.frame_changed.connect(self._update)
 
     def note_new(self, saved: SavedRun) -> None:
         """Let a command take the name of its run, even before it connects."""
-        self._new = {saved, *self._new.intersection(self._launcher.saved)}
+        self._new = {each: stopped for each, stopped in self._new.items() if each in self._launcher.saved}
+        self._new[saved] = [other for other in self._launcher.saved if other is not saved and self._is_stopped(other)]
 
     def await_report(self, saved: SavedRun) -> None:
         """Open the application's page once the runner has reported, or say that it has not."""
@@ -50,7 +53,7 @@ class Tracking(QObject):
 
     def _update(self, changes: ChangeSet) -> None:
         context = self._context
-        if context.is_past or not (changes.is_jump or changes.touches(Part.APPLICATIONS, Part.RUNS)):
+        if context.is_past or not (changes.is_jump or changes.touches(Part.APPLICATIONS, Part.RUNS, Part.STATUSES)):
             return
         earlier = self._owners
         self._owners = {}
@@ -89,13 +92,13 @@ class Tracking(QObject):
         if not saved.is_log:
             self._launcher.groups = frozenset({*self._launcher.groups, *application.groups} & context.cluster.groups.keys())
         is_new = saved in self._new
-        if saved.spec.application != application.name and (is_new or _has_connected(application)):
+        is_shared_log = saved.is_log and saved.spec.application == application.shared_name
+        if saved.spec.application != application.name and not is_shared_log and (is_new or _has_connected(application)):
             self._rename(saved, application.name)
-            is_first = True
-        if is_first and is_new:
-            self._drop_predecessors(saved)
-        if _has_connected(application):
-            self._new.discard(saved)
+        if is_new:
+            self._drop_predecessors(saved, application)
+        if _has_connected(application) and (saved.is_log or _has_shown_its_work(application, saved)):
+            self._new.pop(saved, None)
 
     def _rename(self, saved: SavedRun, name: str) -> None:
         old = self._context.cluster.applications.get(saved.spec.application)
@@ -105,17 +108,38 @@ class Tracking(QObject):
             if all(other.spec.application != old.name for other in self._launcher.saved):
                 self._context.player.history.edit(partial(_forget, old.name, LatestRun.of(old)))
 
-    def _drop_predecessors(self, saved: SavedRun) -> None:
+    def _drop_predecessors(self, saved: SavedRun, application: Application) -> None:
         """Forget the application's stopped commands, so that *Start* does not run them as well. Running ones are further instances."""
-        runs = self._context.cluster.runs.by_id
+        subcommand = subcommand_of(saved.spec.command)
+        is_one_service = _is_one_service(application, saved)
         place = (saved.spec.application, saved.spec.directory, saved.is_log)
         self._launcher.remove(
             other
             for other in self._launcher.saved
-            if other is not saved
+            if other in self._new[saved]
+            and (is_one_service or subcommand_of(other.spec.command) == subcommand)
             and (other.spec.application, other.spec.directory, other.is_log) == place
-            and not (other.is_starting or (other.run_id in runs and runs[other.run_id].is_running))
+            and self._is_stopped(other)
         )
+
+    def _is_stopped(self, saved: SavedRun) -> bool:
+        run = self._context.cluster.runs.by_id.get(saved.run_id)
+        return not saved.is_starting and (run is None or not run.is_running)
+
+
+def _has_shown_its_work(application: Application, saved: SavedRun) -> bool:
+    """Whether a command has joined a group or written, which decides the service that it is."""
+    if application.summary is None:
+        return application.has_connected
+    own = (instance for instance in application.summary.instances if instance.run_id == saved.run_id)
+    return any(instance.consumers or any(producer.records for producer in instance.producers) for instance in own)
+
+
+def _is_one_service(application: Application, saved: SavedRun) -> bool:
+    """Whether a command is known to do what its application did before, also before the cluster's start."""
+    if not _has_shown_its_work(application, saved):
+        return False
+    return application.earlier is None or application.summary is None or set(application.earlier.groups) == set(application.summary.groups)
 
 
 def _has_connected(application: Application) -> bool:

@@ -202,7 +202,8 @@ def path_of(cluster: ClusterModel, trace: Trace) -> TracedPath:
             steps.add((writer, topic))
         for reader in record.readers:
             if reader.state not in ("not-fetched", "uncommitted", "skipped") and not is_tool_reader(cluster, reader):
-                steps |= {(topic, Link.application(reader.application)), (topic, Link.group(reader.group))}
+                listed = cluster.listed_name(reader.application, reader.group)
+                steps |= {(topic, Link.application(listed)), (topic, Link.group(reader.group))}
     name = str(trace.subject.record or trace.subject.value)
     return TracedPath(name, frozenset(Link.topic(record.topic) for record in trace.records), frozenset(steps))
 

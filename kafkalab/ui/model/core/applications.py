@@ -155,14 +155,22 @@ class Application:
 
     @property
     def shared_name(self) -> str:
-        """The name in requests, connections and findings. It differs from ``name`` for a group of clients that cannot be told apart."""
+        """The name in requests, connections and findings. It differs from ``name`` for a service, and for a group part."""
+        if self.summary is not None and self.summary.service:
+            return self.summary.name
         known = self.summary if self.has_connected else self.earlier
         return (known is not None and known.part_of) or self.name
 
     @property
     def is_group_part(self) -> bool:
         """Whether this is one group of several clients that cannot be told apart."""
-        return self.shared_name != self.name
+        return self.shared_name != self.name and not self.service
+
+    @property
+    def service(self) -> str:
+        """Which of its program's services this is. Empty if the program is not split."""
+        known = self.summary if self.has_connected else self.earlier
+        return "" if known is None else known.service
 
     @property
     def is_runs_exact(self) -> bool:

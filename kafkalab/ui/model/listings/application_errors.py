@@ -39,7 +39,8 @@ def last_error(cluster: ClusterModel, application: Application) -> ClientError |
     instances = application.instances or (application.latest_instance,)
     levels = [cluster.connections[key].level for key in application.connections if key in cluster.connections]
     for closed in cluster.closed_connections.with_errors:
-        if closed.level.application == application.name and closed.level.instance in instances:
+        owner = cluster.listed_name(closed.level.application, instance=closed.level.instance)
+        if closed.level.instance in instances and owner == application.name:
             levels.append(closed.level)
     given = newest_error(levels)
     if given is None or is_overcome(cluster, application, given):

@@ -170,7 +170,9 @@ def _entry(cluster: ClusterModel, entries: dict[EntryKey, ClientEntry], level: C
     key = EntryKey(level.client_id, card, software, level.application, level.instance)
     entry = entries.get(key)
     if entry is None:
-        name = short_client_name(level.application, level.client_id, cluster.label_of(level.application))
+        name = short_client_name(
+            level.application, level.client_id, cluster.label_of(cluster.listed_name(level.application, instance=level.instance))
+        )
         title = client.title if client is not None and client.kind != "group" else name
         entry = entries[key] = ClientEntry(key, title, client)
     return entry
@@ -207,4 +209,4 @@ def entries_of(cluster: ClusterModel, application: str) -> list[ClientEntry]:
 
 def listed_name(cluster: ClusterModel, entry: ClientEntry) -> str:
     """Return the name of the application under which a client is listed."""
-    return cluster.listed_name(entry.key.application, entry.group_id)
+    return cluster.listed_name(entry.key.application, entry.group_id, entry.key.instance)

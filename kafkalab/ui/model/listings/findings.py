@@ -31,9 +31,15 @@ def labeled_message(cluster: ClusterModel, finding: Finding) -> str:
     return edited(finding.text, partial(_with_labels, _labels_in(cluster, finding)))
 
 
+def owner_label(cluster: ClusterModel, finding: Finding) -> str:
+    """Return the label of a finding's service, or else of its application."""
+    owner = cluster.applications.get(cluster.owner_of(finding))
+    return owner.label if owner is not None and owner.service else cluster.label_of(finding.application)
+
+
 def _labels_in(cluster: ClusterModel, finding: Finding) -> dict[str, str]:
     others = (name for name in cluster.applications if name in finding.text)
-    return {name: cluster.label_of(name) for name in (finding.application, *others)}
+    return {name: cluster.label_of(name) for name in (finding.application, *others)} | {finding.application: owner_label(cluster, finding)}
 
 
 def _with_labels(labels: Mapping[str, str], text: str) -> str:
@@ -51,7 +57,7 @@ def standing(cluster: ClusterModel) -> list[Finding]:
 
 def of_application(cluster: ClusterModel, name: str) -> list[Finding]:
     """Return an application's unresolved findings, most urgent first. If the name is empty, return the cluster-wide findings."""
-    return [finding for finding in standing(cluster) if cluster.listed_name(finding.application, finding.group) == name]
+    return [finding for finding in standing(cluster) if cluster.owner_of(finding) == name]
 
 
 def of_group(cluster: ClusterModel, group_id: str) -> Finding | None:

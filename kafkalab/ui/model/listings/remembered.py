@@ -11,6 +11,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.listings.tools import is_tool
 from kafkalab.ui.model.state.applications import NAMES_KEPT_MAX
+from kafkalab.ui.model.state.remembered_services import command_id, is_replaced
 
 CLIENT_IDS_MAX: Final = 16
 """Few are kept, because some libraries generate a new client id for each run."""
@@ -25,20 +26,24 @@ def to_remember(cluster: ClusterModel) -> list[RememberedApplication]:
     connected.sort(key=lambda each: (0 if each.is_running else 1, 0.0 if each.is_running else -each.seen_ms, each.name))
     described = {each.name: _described(each) for each in connected}
     absent = (earlier for name, earlier in cluster.memory.remembered.items() if name not in described)
-    return [*filter(_is_worth_keeping, described.values()), *absent]
+    kept = (earlier for earlier in absent if not is_replaced(earlier, connected))
+    return [*filter(_is_worth_keeping, described.values()), *kept]
 
 
 def _is_worth_keeping(application: RememberedApplication) -> bool:
-    return bool(application.groups or (not application.is_tool and (application.reads or application.writes)))
+    return bool(application.groups or application.command_ids or (not application.is_tool and (application.reads or application.writes)))
 
 
 def _described(application: Application) -> RememberedApplication:
     earlier = application.earlier or RememberedApplication(name=application.name)
     reported_groups = () if application.summary is None else application.summary.groups
+    commands = {command_id(run) for run in application.tracked_runs if application.service and run.origin in ("run", "app")}
     return RememberedApplication(
         name=application.name,
         label=application.label,
-        part_of=application.shared_name if application.is_group_part else "",
+        part_of=application.shared_name if application.shared_name != application.name else "",
+        service=application.service,
+        command_ids=tuple(sorted(commands)) or earlier.command_ids,
         is_tool=is_tool(application) or is_built_in(application.name) or application.name == MANUAL_CLIENT_ID,
         client_ids=_merged(application.client_ids, earlier.client_ids)[:CLIENT_IDS_MAX],
         groups=_merged(filter(None, {*application.groups, *reported_groups}), earlier.groups),

@@ -27,10 +27,12 @@ class ApplicationScope(NamedTuple):
 
     name: str
     group: str = ""
+    other_instances: frozenset[str] = frozenset()
+    """For a service, the instances of its program's other services."""
 
     def has(self, row: Row) -> bool:
         """Whether this request is selected."""
-        return self.group in row.groups if self.group else row.application == self.name
+        return self.group in row.groups if self.group else row.application == self.name and row.instance not in self.other_instances
 
 
 class RequestListing:

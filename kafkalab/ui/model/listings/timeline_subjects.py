@@ -37,6 +37,8 @@ def is_about(cluster: ClusterModel, subject: Link, row: TimelineRow) -> bool:
             if isinstance(row.event, FAULTS):
                 return summary is None or summary.started_ms <= row.at_ms <= (summary.ended_ms or row.at_ms)
             if isinstance(event := row.event, RULE_EFFECTS):
+                if application.service:
+                    return subject.name == cluster.listed_name(event.application, instance=event.instance)
                 # Programs that cannot be told apart are listed by group, but the event names no group.
                 parts = [] if summary is None else [part_name(event.application, group) for group in summary.groups]
                 return subject.name in (event.application, *parts)

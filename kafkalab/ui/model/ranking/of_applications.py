@@ -206,6 +206,6 @@ def latest_error(cluster: ClusterModel, application: Application) -> Entry | Non
         cause=advice_of(given),
         label=given.error,
         since_ms=given.first_ms,
-        actions=(NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(application.name, error.client_id, given)),),
+        actions=(NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(application.shared_name, error.client_id, given)),),
         marked=frozenset({application.link}),
     )

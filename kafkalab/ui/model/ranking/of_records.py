@@ -109,7 +109,7 @@ def _dead_letters(cluster: ClusterModel, topic: Topic, held: RecordCount, resent
         cause = tr("Written by {applications}.").format(applications=join_names(sorted(each.label for each in writers)))
     else:
         cause = ""
-    failed = {Link.application(cluster.listed_name(finding.application, finding.group)) for finding in reports}
+    failed = {Link.application(cluster.owner_of(finding)) for finding in reports}
     return Entry(
         key=(DEAD_LETTERED, topic.name),
         rank=dead_letter_rank(is_handled=is_handled),

@@ -42,7 +42,7 @@ def skip_entries(cluster: ClusterModel, earlier: Iterable[Finding], is_dismissed
     by_key: defaultdict[SkipKey, list[Finding]] = defaultdict(list)
     for finding in found:
         if is_unrepaired(cluster, finding) and not is_dismissed(finding, cluster.now_ms):
-            by_key[SkipKey(finding.kind, cluster.listed_name(finding.application, finding.group))].append(finding)
+            by_key[SkipKey(finding.kind, cluster.owner_of(finding))].append(finding)
     advice: defaultdict[str, list[SkipKey]] = defaultdict(list)
     for key, findings in by_key.items():
         if not any(finding.is_warning for finding in findings):
@@ -67,7 +67,7 @@ def _entry(cluster: ClusterModel, key: SkipKey, findings: Sequence[Finding]) -> 
     first = findings[0]
     texts = [labeled_text(cluster, finding) for finding in findings]
     if key.application is None:
-        count = len({cluster.listed_name(finding.application, finding.group) for finding in findings})
+        count = len({cluster.owner_of(finding) for finding in findings})
         title = trn("{n} application", "{n} applications", count)
         marked: frozenset[Link] = frozenset()
         pages: frozenset[Link] = frozenset()
@@ -97,6 +97,6 @@ def _actions(cluster: ClusterModel, finding: Finding) -> Iterator[NoticeAction]:
     if finding.skipped is not None and finding.skipped.ranges:
         first = finding.skipped.ranges[0]
         yield NoticeAction(tr("Show record"), "record", link_of(finding), (finding.topic, first.partition, first.start_offset))
-    if (application := cluster.applications.get(cluster.listed_name(finding.application, finding.group))) is not None:
+    if (application := cluster.applications.get(cluster.owner_of(finding))) is not None:
         yield NoticeAction(tr("Open {application}").format(application=application.label), "show", application.link)
     yield from (action for action in finding_actions(cluster, finding) if action.action != "record")

@@ -13,7 +13,7 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.evidence import exception_words
 from kafkalab.ui.model.core.states import NodeState
-from kafkalab.ui.model.listings.findings import labeled_message
+from kafkalab.ui.model.listings.findings import labeled_message, owner_label
 from kafkalab.ui.model.listings.skips import is_unrepaired
 from kafkalab.ui.model.ranking.entry import Resolved
 from kafkalab.ui.model.ranking.of_cluster import OUTAGE, loss_words
@@ -83,7 +83,7 @@ def _of_state(cluster: ClusterModel, episode: StateEpisode) -> Resolved:
 def _in_past_tense(cluster: ClusterModel, finding: Finding, message: str) -> str:
     if not _PRESENT_TENSE.match(message):
         return message
-    name = cluster.label_of(finding.application) or finding.group or translatable("Cluster")
+    name = owner_label(cluster, finding) or finding.group or translatable("Cluster")
     return joined((translatable("{name} had the warning “{title}”.").format(name=name, title=finding.title), message), "\n")
 
 
@@ -101,7 +101,8 @@ def _other_records(episode: StateEpisode, explanation: Finding) -> str:
 def _of_findings(cluster: ClusterModel) -> Iterator[Resolved]:
     ended = (finding for finding in cluster.findings if finding.is_warning and finding.is_resolved)
     warnings = (finding for finding in ended if not is_unrepaired(cluster, finding))
-    for problem in resolved_problems(cluster.episodes.untold(warnings)):
+    summaries = filter(None, (application.summary for application in cluster.applications.values()))
+    for problem in resolved_problems(cluster.episodes.untold(warnings, cluster.owner_of), summaries):
         first = problem.findings[0]
         until_ms = max(finding.last_ms for finding in problem.findings)
         message = _in_past_tense(cluster, first, labeled_message(cluster, first))

@@ -8,8 +8,9 @@ from typing import NamedTuple
 
 from kafkalab.analysis.remembered import RememberedApplication
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import summary_name
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.ui.model.core.applications import Application
+from kafkalab.ui.model.state.remembered_services import is_replaced
 
 
 class LatestRun(NamedTuple):
@@ -62,9 +63,8 @@ class ApplicationMemory:
         self._forgotten = kept
         return kept.keys()
 
-    def without_forgotten(self, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
-        hidden = self._forgotten
-        return tuple(finding for finding in findings if summary_name(finding.application, finding.group, hidden) not in hidden)
+    def without_forgotten(self, findings: tuple[Finding, ...], index: SummaryIndex) -> tuple[Finding, ...]:
+        return tuple(finding for finding in findings if index.owner_of(finding) not in self._forgotten)
 
     def absent(self, connected: Mapping[str, Application], groups: Collection[str]) -> list[RememberedApplication]:
         """Return the remembered applications to list in addition to those that have connected. Their labels are unique."""
@@ -72,6 +72,8 @@ class ApplicationMemory:
         found = []
         for name, earlier in self.remembered.items():
             if name in connected or (earlier.is_tool and not any(group_id in groups for group_id in earlier.groups)):
+                continue
+            if is_replaced(earlier, connected.values()):
                 continue
             # Clients that cannot be told apart are reported as one application while they do only one thing.
             whole = connected.get(earlier.part_of)

@@ -15,9 +15,10 @@ from kafkalab.analysis.applications import state
 from kafkalab.analysis.applications.lifecycle import ConnectedApplications
 from kafkalab.analysis.remembered import RememberedApplication
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.identity import application_labels, summary_name
+from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.engine.telemetry.levels import ClosedConnectionKey, ConnectionLevel, GroupMemberLevel
 from kafkalab.engine.telemetry.runs import Run
+from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.applications import Application, TopicTraffic
 from kafkalab.ui.model.core.changes import ChangeSet, Part
@@ -26,6 +27,7 @@ from kafkalab.ui.model.state.application_history import sample_history
 from kafkalab.ui.model.state.application_memory import ApplicationMemory
 from kafkalab.ui.model.state.application_traffic import update_rates
 from kafkalab.ui.model.state.clients import is_user_connection, software_words
+from kafkalab.ui.model.state.remembered_services import as_remembered
 from kafkalab.ui.model.state.runs import runs_by_application
 
 NAMES_KEPT_MAX: Final = 256
@@ -44,7 +46,9 @@ class Applications:
         self._names_by_member_id: dict[str, str] = {}
         self._outlines: dict[str, tuple[object, ...]] = {}
         self._inputs: dict[str, tuple[object, ...]] = {}  # each application's connections and members at the last update
-        self._summaries: dict[str, ApplicationSummary] = {}
+        self._published: dict[str, ApplicationSummary] = {}
+        self._summaries: dict[str, ApplicationSummary] = {}  # keyed as they are listed
+        self.index = SummaryIndex()
         self._known = ConnectedApplications()
         self._closed: list[ConnectionLevel] = []  # the connections that have closed since the last update
         self._sampled_second = 0
@@ -115,19 +119,24 @@ class Applications:
             self._list(groups, topics, change)
 
     def _owner_of(self, level: ConnectionLevel) -> str:
-        return summary_name(level.application, level.group_id, self._summaries) if level.group_id else level.application
+        return self.index.key_of(level.application, level.group_id, level.instance)
 
     def _take_summaries(self, *, is_sample: bool) -> set[str]:
         """Take the received summaries that are due, and return their names. A new status is due at once. New counts wait for the next
         sample of the rates, when pages are redrawn anyway.
         """
-        due = [name for name, summary in self._received.items() if is_sample or not _has_same_status(summary, self._summaries.get(name))]
+        due = [name for name, summary in self._received.items() if is_sample or not _has_same_status(summary, self._published.get(name))]
         for name in due:
             if (summary := self._received.pop(name)) is None:
-                self._summaries.pop(name, None)
+                self._published.pop(name, None)
             else:
-                self._summaries[name] = summary
-        return set(due)
+                self._published[name] = summary
+        if not due and not self.memory.is_changed:
+            return set()
+        before = self._summaries
+        self._summaries = as_remembered(self._published, self.memory.remembered.values(), self._runs)
+        self.index = SummaryIndex(self._summaries.values())
+        return {*due, *(key for key, summary in self._summaries.items() if summary is not before.get(key))}
 
     def _track(self, names: Collection[str], change: ChangeSet) -> None:
         for name in [name for name in self._connected if name not in names]:
@@ -164,7 +173,7 @@ class Applications:
             change.parts.update((Part.APPLICATIONS, Part.FINDINGS))
 
     def _assign_runs(self, groups: Mapping[str, Group], topics: Mapping[str, Topic], change: ChangeSet) -> None:
-        runs = runs_by_application(self._runs.values(), self._connected) if self._runs else {}
+        runs = runs_by_application(self._runs.values(), self._connected, self.memory.remembered.values()) if self._runs else {}
         self._unconnected = {
             name: self._unconnected.get(name) or Application(name, runs=0, has_connected=False)
             for name in runs
@@ -187,7 +196,7 @@ class Applications:
         for group in groups.values():
             for member in group.members:
                 name = names[member.member_id] = self.name_of(member)
-                members[summary_name(name, group.group_id, self._summaries)].append((group.group_id, member))
+                members[self.index.key_of(name, group.group_id, member.instance)].append((group.group_id, member))
         self._names_by_member_id = names
         return members
 
@@ -242,7 +251,11 @@ def _set_summary(application: Application, summary: ApplicationSummary | None, n
         change.parts.add(Part.STATUSES)
     if summary is None:
         return
-    if summary.part_of:
+    if summary.service:
+        # Another service's connections count as this one's until the cluster has told them apart.
+        written = {writes.topic for writes in summary.writes}
+        application.writes = {topic: traffic for topic, traffic in application.writes.items() if topic in written}
+    if summary.part_of or summary.service:
         # The connections do not show which part a fetch belongs to.
         application.groups = ()
         read = {reads.topic for reads in summary.reads}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final
 
@@ -106,10 +106,10 @@ class StateEpisode:
         else:
             self.omitted_records += 1
 
-    def has_symptom(self, finding: Finding) -> bool:
+    def has_symptom(self, finding: Finding, owner: str) -> bool:
         """Whether a finding says the same about the same time."""
         problem = self.problem
-        if problem.state is None or finding.application != problem.application or finding.kind not in CAUSES[problem.state]:
+        if problem.state is None or owner != problem.application or finding.kind not in CAUSES[problem.state]:
             return False
         return self.since_ms <= finding.first_ms and finding.last_ms <= self.until_ms
 
@@ -182,11 +182,11 @@ class Episodes:
                 return episode
         return None
 
-    def untold(self, findings: Iterable[Finding]) -> list[Finding]:
+    def untold(self, findings: Iterable[Finding], owner_of: Callable[[Finding], str]) -> list[Finding]:
         """Return the findings that are not part of an episode, either as its explanation or as a symptom that was hidden at the time."""
         told = {key for episode in (*self._states.values(), *self.past_states) for key in episode.told}
         others = (finding for finding in findings if finding.key not in told)
-        return [finding for finding in others if not any(episode.has_symptom(finding) for episode in self.past_states)]
+        return [finding for finding in others if not any(episode.has_symptom(finding, owner_of(finding)) for episode in self.past_states)]
 
     def end_outage(self, now_ms: float) -> None:
         episode = self.outage

@@ -42,7 +42,9 @@ class Scope(NamedTuple):
     @classmethod
     def of_application(cls, application: Application) -> Scope:
         """Build a :class:`Scope` that selects the records produced by an application or consumed by its groups."""
-        return cls(application=application.name, application_groups=application.groups)
+        # The ledger counts the writes of all services under their program's name.
+        name = application.shared_name if application.service and application.writes else application.name
+        return cls(application=name, application_groups=application.groups)
 
     @classmethod
     def of_link(cls, link: Link, applications: Mapping[str, Application]) -> Scope:

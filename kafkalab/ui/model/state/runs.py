@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from operator import attrgetter
 from typing import Final
 
+from kafkalab.analysis.remembered import RememberedApplication
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted
 from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.output import OutputEvent, RunOutput, size_of
+from kafkalab.ui.model.state.remembered_services import service_of
 
 OUTPUT_BYTES_MAX: Final = 6_000_000
 """The limit for the output of all runs together. The run with the most output loses its oldest lines first."""
@@ -60,7 +62,9 @@ class Runs:
         change.parts.add(Part.OUTPUT)
 
 
-def runs_by_application(runs: Iterable[Run], connected: Mapping[str, Application]) -> dict[str, tuple[Run, ...]]:
+def runs_by_application(
+    runs: Iterable[Run], connected: Mapping[str, Application], remembered: Collection[RememberedApplication]
+) -> dict[str, tuple[Run, ...]]:
     """Return each application's runs, oldest first. A run that belongs to none is listed under its own name, unless it is a test's."""
     claimants: defaultdict[str, list[str]] = defaultdict(list)
     by_pid: dict[str, str] = {}
@@ -72,6 +76,8 @@ def runs_by_application(runs: Iterable[Run], connected: Mapping[str, Application
                 claimants[run_id].append(name)
     found: defaultdict[str, list[Run]] = defaultdict(list)
     for run in sorted(runs, key=attrgetter("started_ms")):
+        if not claimants[run.id] and (earlier := service_of(run, remembered)) is not None:
+            claimants[run.id].append(earlier.name)
         names = claimants[run.id] or list(dict.fromkeys(by_pid[pid] for pid in map(str, run.pids) if pid in by_pid))
         if not names and run.origin in ("run", "app", "log") and run.id != RELAYS_RUN_ID:
             names = [run.name]

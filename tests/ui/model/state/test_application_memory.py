@@ -20,6 +20,8 @@ from kafkalab.ui.model.listings.remembered import to_remember
 from kafkalab.ui.model.listings.tools import is_tool
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.model.state.application_memory import LatestRun
+from kafkalab.ui.model.state.remembered_services import command_id
+from tests.support.window.run_samples import RUN_ID, run
 from tests.ui.model.listings.test_findings import finding
 from tests.ui.model.state.test_applications import group
 
@@ -131,6 +133,35 @@ def test_a_part_of_clients_that_cannot_be_told_apart_is_not_listed_beside_them(m
     model.memory.remember([RememberedApplication(name="rdkafka [audit]", part_of="rdkafka", groups=("audit",))])
     apply(model, {lv.GroupKey("audit"): group()} | summary("rdkafka", groups=("audit",)))
     assert model.applications.keys() == {BILLING.name, "rdkafka"}
+
+
+def remember_service(model: ClusterModel, service: str, **fields) -> str:
+    name = f"shop.jar [{service}]"
+    model.memory.remember([RememberedApplication(name=name, part_of="shop.jar", service=service, **fields)])
+    return name
+
+
+def test_the_only_running_service_keeps_its_remembered_name(model: ClusterModel) -> None:
+    audit = remember_service(model, "audit", groups=("audit",))
+    mail = remember_service(model, "mail", groups=("mail",))
+    apply(model, {lv.GroupKey("audit"): group()} | summary("shop.jar", groups=("audit",)))
+    assert {name: each.is_running for name, each in model.applications.items()} == {BILLING.name: False, audit: True, mail: False}
+
+
+def test_producers_keep_their_names_in_whatever_order_they_start(model: ClusterModel) -> None:
+    runs = run(command=("shop", "seed"))
+    remember_service(model, "orders-producer")
+    seed = remember_service(model, "orders-producer #2", command_ids=tuple(map(command_id, runs.values())))
+    published = ApplicationSummary(name="shop.jar", service="orders-producer", status="ok", run_ids=(RUN_ID,))
+    apply(model, runs | {ApplicationKey(published.key): published})
+    assert [name for name, each in model.applications.items() if each.tracked_runs] == [seed]
+
+
+def test_a_remembered_program_gives_way_to_its_services(model: ClusterModel) -> None:
+    published = ApplicationSummary(name=BILLING.name, service="invoicing", status="ok", groups=("invoicing",))
+    apply(model, {lv.GroupKey("invoicing"): group(), ApplicationKey(published.key): published})
+    assert model.applications.keys() == {published.key}
+    assert [each.name for each in to_remember(model)] == [published.key]
 
 
 def test_a_forgotten_application_is_neither_listed_nor_saved(model: ClusterModel) -> None:

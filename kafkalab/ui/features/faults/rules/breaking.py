@@ -91,7 +91,7 @@ def _distinguishing_topic(cluster: ClusterModel, entry: ClientEntry) -> str | No
     from the others.
     """
     used_by_others: set[str] = set()
-    for other in entries_of(cluster, entry.key.application):
+    for other in (each for listed in cluster.listed_as(entry.key.application) for each in entries_of(cluster, listed.name)):
         is_alike = other.key.client_id == entry.key.client_id and bool(other.writes) == bool(entry.writes)
         if is_alike and other.connections and other.key != entry.key:
             used_by_others |= _topics(other)
