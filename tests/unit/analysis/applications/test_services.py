@@ -15,6 +15,8 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted
 from kafkalab.engine.telemetry.ledger_reports import Given, LogPlace, NodeReport, WrittenRuns
+from kafkalab.engine.telemetry.levels import HeldKey
+from kafkalab.engine.telemetry.rules import HeldRequest
 from kafkalab.engine.telemetry.runs import Run, RunKey
 from kafkalab.lab.queries.application_names import summaries_named
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF
@@ -215,6 +217,23 @@ def test_a_repeated_script_is_one_service_and_displaces_no_other(project, billin
     assert {key: summary.writes[0].records for key, summary in project.summaries.items()} == {BILLING: 3, PRODUCER: 50}
     assert project.summaries[PRODUCER].runs == 25
     assert project.summaries[BILLING].exceptions[0].may_be_cause
+
+
+def test_the_lost_records_of_a_shared_topic_are_counted_once(project, billing, shipping):
+    billing.write()
+    shipping.write()
+    project.cluster.applications.by_name[NAME].writings["orders"].counts["lost"] = 2
+    project.settle()
+    assert {key: summary.writes[0].lost for key, summary in project.summaries.items()} == {BILLING: 2, SHIPPING: 0}
+
+
+def test_a_rule_holds_up_only_the_service_that_it_hits(project, shipping):
+    ids = {"id": 1, "rule_id": 1, "node_id": 1, "connection_id": 1, "correlation_id": 1, "client_id": "rdkafka"}
+    times = {"since_ms": project.cluster.now_ms, "gives_up_ms": 0.0, "timeout_setting": ""}
+    held = HeldRequest(api="OffsetCommit", version=8, subject="shipping", fields=(), **ids, **times, **shipping.who)
+    project.cluster.take_levels({HeldKey(1, 1): held})
+    project.settle()
+    assert project.statuses == {BILLING: "ok", SHIPPING: "waiting"}
 
 
 def test_services_of_one_command_are_split_by_group(project):

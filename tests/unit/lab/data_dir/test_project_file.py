@@ -66,6 +66,19 @@ def test_commands_and_log_files_are_read(tmp_path: Path) -> None:
     assert read_back(tmp_path, content) == RememberedProject(runs=(command, log))
 
 
+def test_services_are_read(tmp_path: Path) -> None:
+    service = RememberedApplication(
+        name="manage.py [billing]",
+        label="manage billing",
+        part_of="manage.py",
+        service="billing",
+        command_ids=("5d1c03aa",),
+        groups=("billing",),
+    )
+    content = Path(__file__).with_name("project-with-services.json").read_bytes()
+    assert read_back(tmp_path, content) == RememberedProject(applications=(service,))
+
+
 def test_an_oversized_command_is_left_out(tmp_path: Path) -> None:
     small = RememberedRun(command=("node",))
     project = RememberedProject(runs=(RememberedRun(command=("x" * SIZE_MAX_BYTES,)), small))
