@@ -107,7 +107,7 @@ def test_a_growing_lag_has_a_curve_a_trend_and_a_way_to_the_waiting_record(windo
 )
 def test_a_finding_names_its_application_by_its_label(window: MainWindow, cluster: SampleCluster, text: str, shown: str) -> None:
     publish(window, cluster, summary := billing(window, "ok", 0))
-    finding = SimpleNamespace(application=summary.name, text=text.format(summary.name))
+    finding = SimpleNamespace(group="", application=summary.name, text=text.format(summary.name))
     assert labeled_text(window.cluster, finding) == shown.format(summary.name)
     finding.application = "another"
     assert labeled_text(window.cluster, finding) == shown.format(summary.name)
