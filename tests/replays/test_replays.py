@@ -9,15 +9,11 @@ from tests.replays.scenarios import SCENARIOS
 from tests.replays.scoring import HEADING, format_score, local_scores, polled_scores
 
 RUNS = run_names()
+LONG_RUN = "rare-commits"
 
 
 def falsehoods(scores):
     return {(score.service, score.judge): score.falsehoods for score in scores if score.falsehoods}
-
-
-def usual_case(name):
-    """The run of eleven minutes does not fit into the time of ``make test``."""
-    return pytest.param(name, marks=pytest.mark.integration) if name == "rare-commits" else name
 
 
 def delayed_case(name):
@@ -33,8 +29,7 @@ def test_the_runs_take_less_than_ten_megabytes():
     assert sum(path.stat().st_size for path in DIRECTORY.iterdir()) < 10_000_000
 
 
-@pytest.mark.parametrize("name", [usual_case(name) for name in RUNS])
-def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
+def check_run(name, snapshot):
     run = load_run(name)
     local = replay_local(run)
     polled = replay_polled(run)
@@ -44,6 +39,17 @@ def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
     assert "\n".join([HEADING, *map(format_score, scores)]) == snapshot
     lines = [line for subject in run.subjects for line in history(run, subject, local[subject.name], polled[subject.name])]
     assert "\n".join(lines) == snapshot(name="history")
+
+
+@pytest.mark.parametrize("name", [name for name in RUNS if name != LONG_RUN])
+def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
+    check_run(name, snapshot)
+
+
+@pytest.mark.integration
+def test_the_long_run_gets_no_false_statement_and_each_fault_is_found(snapshot):
+    """Too slow for ``make test``. As a deselected case of the test above, its snapshots would be reported as unused."""
+    check_run(LONG_RUN, snapshot)
 
 
 @pytest.mark.parametrize("delayed", INPUTS)
