@@ -44,3 +44,13 @@ def test_a_result_that_is_also_an_http_argument_requires_no_new_key(result_type)
 def test_a_released_finding_is_accepted_over_http():
     arguments = convert_arguments(QUERIES["requests_of"], {"finding": json.loads(RELEASED_FINDING)})
     assert arguments["finding"].application == "billing.py"
+
+
+@pytest.mark.parametrize("name", ["OffsetRange", "kafkalab.lab.queries.serialization.OffsetRange"])
+def test_the_ledgers_offset_range_has_both_released_schema_names(name):
+    assert openapi_document()["components"]["schemas"][name]["required"] == ["start", "end"]
+
+
+def test_no_other_schema_is_renamed_by_a_class_with_the_same_name():
+    qualified = {name for name in openapi_document()["components"]["schemas"] if name.startswith("kafkalab")}
+    assert qualified == {"kafkalab.engine.telemetry.evidence.OffsetRange", "kafkalab.lab.queries.serialization.OffsetRange"}
