@@ -2,25 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from typing import Final, NamedTuple
 
 from kafkalab.engine.capture.packing import CapturedConnection
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.identity import fallback_name
-
-_NUMBERED: Final = re.compile(r"(producer|adminclient|kafka-python-producer|aiokafka-producer)-\d+")
-"""The default client ids of Java, kafka-python and aiokafka, which contain a per-process instance counter."""
-_DEFAULT_ID: Final = re.compile(
-    r"|rdkafka|kafkajs|sarama|kgo|(producer|adminclient|consumer(-.+)?|(kafka-python|aiokafka)(-producer)?)-[\d.*]+|.*/segmentio/kafka-go\)"
-)
-
-
-def family_of(client_id: str) -> str:
-    """Replace the counter in a generated client id with a wildcard, so that ``producer-7`` becomes ``producer-*``. Custom client ids are
-    returned unchanged.
-    """
-    return client_id if (match := _NUMBERED.fullmatch(client_id)) is None else f"{match[1]}-*"
+from kafkalab.engine.telemetry.identity import fallback_name, family_of, is_custom_client_id
 
 
 class Client(NamedTuple):
@@ -45,7 +31,7 @@ class Client(NamedTuple):
 
     def __str__(self) -> str:
         """Return the application name, followed by the client id if that id was set explicitly."""
-        if _DEFAULT_ID.fullmatch(self.client_id):
+        if not is_custom_client_id(self.client_id):
             return self.application
         if self.application in (self.client_id, fallback_name(self.client_id)):
             return self.client_id

@@ -30,10 +30,14 @@ _APPLICATION_WORD: Final = "app-"
 
 _DEFAULT_ID: Final = re.compile(r"(rdkafka|sarama|kgo|kafkajs|(producer|consumer|adminclient)-\d+|(kafka-python|aiokafka)-.*)?")
 _JAVA_ID: Final = re.compile(r"(producer|adminclient|consumer(?:-.+)?)-\d+")
+_KAFKA_GO_ID: Final = re.compile(r"(.+)@.* \(github\.com/segmentio/kafka-go\)")
+_TOOL_IDS: Final = frozenset({"kcat", "kafkacat", "console-producer", "console-consumer"})
+_NUMBERED_ID: Final = re.compile(r"(producer|adminclient|kafka-python-producer|aiokafka-producer)-(?:\d+|\*)")
+"""The default ids that count a process's clients, and their :func:`family_of`."""
 _GENERATED_IDS: Final = (
     _JAVA_ID,
     re.compile(r"(kafka-python|aiokafka)-(?:producer-)?\d.*"),
-    re.compile(r"(.+)@.* \(github\.com/segmentio/kafka-go\)"),
+    _KAFKA_GO_ID,
     re.compile(rf"(.+)[-_.]{UUID_PATTERN}"),
 )
 _GENERIC_WORDS: Final = frozenset({"main", "index", "app", "application", "server", "quarkus-run"})
@@ -140,13 +144,31 @@ def library_name(software_name: str) -> str:
 
 
 def is_default_client_id(client_id: str) -> bool:
-    """Whether a client id is empty or is a client library's default. Such an id does not identify the application."""
+    """Whether a client id is empty or is a client library's default. Such an id does not identify the application.
+
+    Released application names depend on the result, so it must not change.
+    """
     return _DEFAULT_ID.fullmatch(client_id) is not None
 
 
 def is_generated_client_id(client_id: str) -> bool:
     """Whether a client id is a library's default, or is the one that Java's consumer makes from its group."""
     return is_default_client_id(client_id) or _JAVA_ID.fullmatch(client_id) is not None
+
+
+def is_shared_client_id(client_id: str) -> bool:
+    """Whether unrelated processes have this client id, because it is the default of a library or a command-line tool."""
+    return is_default_client_id(client_id) or client_id in _TOOL_IDS
+
+
+def is_custom_client_id(client_id: str) -> bool:
+    """Whether a developer chose this client id, so that it is worth showing next to the application's name."""
+    return not (is_shared_client_id(client_id) or any(pattern.fullmatch(client_id) for pattern in (_JAVA_ID, _KAFKA_GO_ID, _NUMBERED_ID)))
+
+
+def family_of(client_id: str) -> str:
+    """Replace the counter in a generated client id with a wildcard, so that ``producer-7`` becomes ``producer-*``."""
+    return client_id if (match := _NUMBERED_ID.fullmatch(client_id)) is None else f"{match[1]}-*"
 
 
 def framework_name(client_id: str) -> str:

@@ -2,25 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from kafkalab.client.built_in_names import SINGLE_CLIENT_IDS, given_application
-from kafkalab.engine.telemetry.identity import fallback_name, framework_name
+from kafkalab.engine.telemetry.identity import fallback_name, framework_name, is_custom_client_id
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.ui.language import tr
-
-_DEFAULT_CLIENT_IDS: Final = re.compile(
-    r"(rdkafka|kcat|kafkacat|(producer|consumer)-\d+|kafka-python.*|aiokafka.*|sarama|kgo|kafkajs|console-(producer|consumer))?"
-)
-"""The client ids that client libraries and Kafka's own tools use by default."""
-
-
-def is_default_id(client_id: str) -> bool:
-    """Whether this is a library's default client id."""
-    return _DEFAULT_CLIENT_IDS.fullmatch(client_id) is not None
 
 
 def is_named_by_client_id(application: str, client_id: str) -> bool:
@@ -35,12 +24,12 @@ def full_client_name(application: str, client_id: str, label: str = "") -> str:
     """
     if is_named_by_client_id(application, client_id) and application != given_application(client_id):
         return client_id or tr("unnamed client")
-    return label or application if is_default_id(client_id) or client_id == label else f"{label or application} · {client_id}"
+    return label or application if not is_custom_client_id(client_id) or client_id == label else f"{label or application} · {client_id}"
 
 
 def short_client_name(application: str, client_id: str, label: str = "") -> str:
     """Return a client's short display name. This is the client id if the developer set one, and otherwise the application's label."""
-    is_generated = is_default_id(client_id) or fallback_name(client_id) != client_id
+    is_generated = not is_custom_client_id(client_id) or fallback_name(client_id) != client_id
     return label or application if is_generated and not is_named_by_client_id(application, client_id) else client_id or tr("unnamed client")
 
 
@@ -71,7 +60,7 @@ def distinct_member_names(origins: Mapping[str, MemberOrigin], current: Collecti
     names = {}
     for member_id, (name, application, _, is_static) in origins.items():
         is_chosen = is_static or name in SINGLE_CLIENT_IDS
-        is_generated = not is_chosen and (is_default_id(name) or fallback_name(name) != name or bool(framework_name(name)))
+        is_generated = not is_chosen and (not is_custom_client_id(name) or fallback_name(name) != name or bool(framework_name(name)))
         names[member_id] = label_of(application) if application and is_generated else name or tr("unnamed client")
     for marks in ({key: instance_words(origin.instance) for key, origin in origins.items()}, {key: key[-4:] for key in origins}):
         rivals = {True: Counter(names[key] for key in current), False: Counter(names.values())}

@@ -12,11 +12,12 @@ from functools import cached_property
 from typing import NamedTuple
 
 from kafkalab.analysis.error_catalog import is_normal
+from kafkalab.engine.telemetry.identity import is_shared_client_id
 from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.language import trn
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.core.client_names import is_default_id, short_client_name
+from kafkalab.ui.model.core.client_names import short_client_name
 from kafkalab.ui.model.core.entities import Client, Connection
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.state.clients import is_user_connection
@@ -186,7 +187,7 @@ def _owner(closed: ClosedConnection, candidates: list[ClientEntry]) -> ClientEnt
     for entry in candidates:
         if entry.client is not None and entry.client.key == closed.client_key and entry.client.since_ms <= closed.closed_ms:
             return entry
-    return candidates[0] if len(candidates) == 1 and not is_default_id(closed.level.client_id) else None
+    return candidates[0] if len(candidates) == 1 and not is_shared_client_id(closed.level.client_id) else None
 
 
 def _add_assignments(entries: dict[EntryKey, ClientEntry], cluster: ClusterModel) -> None:

@@ -23,9 +23,9 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
+from kafkalab.engine.telemetry.identity import is_shared_client_id
 from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupMemberLevel
-from kafkalab.ui.model.core.client_names import is_default_id
 from kafkalab.ui.model.core.entities import Connection
 
 READ_IDLE_MS: Final = 2_000.0
@@ -167,7 +167,7 @@ def _count(connections: Sequence[Connection]) -> tuple[int, int]:
     enough.
     """
     least = _max_concurrent(connections)
-    if any(connection.producer_ids for connection in connections) or not is_default_id(connections[0].level.client_id):
+    if any(connection.producer_ids for connection in connections) or not is_shared_client_id(connections[0].level.client_id):
         return least, least
     return least, max(least, sum(_max_concurrent(part) for part in _connected_components(connections, _topics)))
 

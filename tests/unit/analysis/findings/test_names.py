@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalab.analysis.findings.clients import family_of
 from kafkalab.analysis.findings.diagnoses.typos import looks_mistyped
+from kafkalab.engine.telemetry.identity import family_of
 
 
 @pytest.mark.parametrize("name", ["user-order", "user-oders", "user-ordres", "user-orfers", "User-Orders", "user_orders", "userOrders"])
