@@ -97,7 +97,7 @@ def _unreplicated_write(trial: Trial) -> Script:
     trial.strike(translatable("Broker {broker} was killed while only it had the latest records.").format(broker=leader_id))
     testbed.host.kill(leader_id)
     testbed.host.clear_rules()
-    yield from _until(lambda: testbed.host.describe().node(leader_id).fenced)
+    yield from _until(lambda: testbed.host.describe(sync=False).node(leader_id).fenced)
     yield from _feed(trial, Stage.AFTER_FAULT)
 
 
@@ -203,7 +203,7 @@ def _let_newcomer_write(trial: Trial) -> Script:
 
 
 def _members(trial: Trial) -> tuple[GroupMemberSnapshot, ...]:
-    group = trial.testbed.host.describe().groups.get(trial.seen.spec.input.group)
+    group = trial.testbed.host.describe(sync=False).groups.get(trial.seen.spec.input.group)
     return () if group is None else group.members
 
 

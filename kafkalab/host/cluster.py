@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from random import Random
 from typing import TYPE_CHECKING
@@ -189,6 +190,15 @@ class ClusterHost(LocalCluster):
     def own_bootstrap_servers(self) -> str:
         """The bootstrap servers for KafkaLab's own clients. These are loopback addresses, so they work without a network connection."""
         return self._own_bootstrap_servers
+
+    def check_healthy(self) -> None:
+        """Check the conditions of :meth:`wait_until_healthy` once, against the nodes' periodic reports. This is meant for polling.
+
+        :raises HostError: if a condition is not met.
+        """
+        now = time.monotonic()
+        self._wait_until_healthy(now, partitions=True, only_running=False)
+        self._wait_until_listening(now)
 
     def forget_applications(self, names: Collection[str]) -> None:
         """Remove applications that have ended from the summaries and, if no other application has any, from the findings."""

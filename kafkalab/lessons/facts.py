@@ -130,7 +130,7 @@ class ClusterObserver:
             self._asked_s.clear()
         finished = self._history.update(cluster.read_requests(self._history.cursor)).finished
         self.rows.extend([row for row in finished if row.client_id != CLIENT_ID])
-        snapshot = cluster.describe()
+        snapshot = cluster.describe(sync=False)
         self.events.extend(self._reader.drain(KEPT_MAX)[0])
         return Facts(
             at_s=time.monotonic(),

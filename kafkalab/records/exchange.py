@@ -214,7 +214,7 @@ class RecordExchange(ClusterInterface):
             raise HostError(*error.args) from None
 
     def _topic_ids(self) -> dict[str, str]:
-        return {name: topic.topic_id for name, topic in self.describe().topics.items()}
+        return {name: topic.topic_id for name, topic in self.describe(sync=False).topics.items()}
 
     def _statuses(self, output: str, where: str, *, may_quote: bool) -> list[str]:
         try:

@@ -57,7 +57,7 @@ class PlayedCluster(ForwardedCommands):
         """Set the ledger of the topic ``orders``."""
         self.hub.level(LedgerKey("orders"), LedgerLevel(producers=(ProducerCounts("shop", acknowledged, lost),)))
 
-    def describe(self) -> ClusterSnapshot:
+    def describe(self, *, sync: bool = True) -> ClusterSnapshot:
         return build_snapshot(cluster_id="", bootstrap_servers="127.0.0.1:1", nodes=self._nodes.values(), levels=self.hub.levels())
 
     def read_requests(self, cursor: Cursor) -> RingUpdate:

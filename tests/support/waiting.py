@@ -15,16 +15,13 @@ Answer = TypeVar("Answer")
 
 
 def wait_for(ask: Callable[[], Answer | None], what: str, timeout: float = WAIT_S) -> Answer:
-    """Poll until the result is neither None nor False.
-
-    Also retry if a node is not ready, closes the connection, or has not yet reported the group or topic that is looked up.
-    """
+    """Poll until the result is neither None nor False. Also retry if a node is not ready or closes the connection."""
     deadline = time.monotonic() + timeout
     problem = ""
     while True:
         try:
             answer = ask()
-        except (KafkaException, OSError, KeyError) as error:
+        except (KafkaException, OSError) as error:
             answer = None
             problem = repr(error)
         if answer is not None and answer is not False:

@@ -69,6 +69,11 @@ class NodeRunner:
         """Whether the node is still running. A paused node is alive."""
         return self._thread.is_alive() and not self._ended.is_set()
 
+    @property
+    def is_paused(self) -> bool:
+        """Whether the node has been paused."""
+        return not self._awake.is_set()
+
     def start(self) -> None:
         """Start the thread and return immediately."""
         self._thread.start()
@@ -103,9 +108,9 @@ class NodeRunner:
         return self._ended.wait(FILES_WAIT_S)
 
     def kill(self) -> None:
-        """Simulate SIGKILL: nothing is flushed, no other node is notified, and sockets are reset."""
+        """Simulate SIGKILL: no file is flushed, no other node is notified, and sockets are reset."""
         self._dying = True
-        self._post(self._kill_now)
+        self._post(self._report_and_die)
         self._awake.set()
         self._ended.wait(KILL_WAIT_S)
         self._thread.join(KILL_WAIT_S)
@@ -147,6 +152,10 @@ class NodeRunner:
         """Make the node report its current state and captured requests immediately. Does not wait for a paused node."""
         self._execute(lambda node: node.flush_telemetry())
 
+    def request_telemetry(self) -> Future[None]:
+        """Ask the node to report its current state and captured requests now. The future completes when the report has arrived."""
+        return self._submit(lambda node: node.flush_telemetry())
+
     def visit(self, function: Callable[[Any], Any], timeout: float) -> Any:
         """Call ``function(node)`` on the node's thread and return the result.
 
@@ -166,6 +175,15 @@ class NodeRunner:
 
         If the node is paused, return without waiting. The command then runs when the node resumes.
         """
+        done = self._submit(command)
+        while not self._ended.is_set() and self._awake.is_set():
+            try:
+                done.result(FAULT_POLL_S)
+            except TimeoutError:
+                continue
+            return
+
+    def _submit(self, command: Callable[[AnyNode], None]) -> Future[None]:
         done: Future[None] = Future()
 
         def apply() -> None:
@@ -176,19 +194,18 @@ class NodeRunner:
             done.set_result(None)
 
         self._post(apply)
-        while not self._ended.is_set() and self._awake.is_set():
-            try:
-                done.result(FAULT_POLL_S)
-            except TimeoutError:
-                continue
-            return
+        return done
 
     def pause(self, *, is_permanent: bool = False) -> None:
         """Suspend the event loop, but leave the sockets open. No more responses are sent after this method returns.
 
         :param is_permanent: whether the process is about to be killed, in which case requests in progress will never get a response.
         """
+        if self.is_paused:
+            return
         asleep = threading.Event()
+        # Each pause has its own event. Otherwise, the node could miss a resume that is immediately followed by another pause.
+        awake = threading.Event()
 
         def sleep() -> None:
             if self._node is not None:
@@ -196,13 +213,13 @@ class NodeRunner:
                 if is_permanent and isinstance(self._node, KafkaNode):
                     self._node.ledger.stop()
             asleep.set()
-            self._awake.wait()
+            awake.wait()
             if self._dying:
                 self._kill_now()
 
-        self._awake.clear()
+        self._awake = awake
         self._post(sleep)
-        while self.is_alive and not self._awake.is_set() and not asleep.wait(FAULT_POLL_S):
+        while self.is_alive and not awake.is_set() and not asleep.wait(FAULT_POLL_S):
             pass
 
     def resume(self) -> None:
@@ -292,6 +309,13 @@ class NodeRunner:
             self._loop.stop()
         else:
             self._node.stop(self._loop.stop, handover_ms=handover_ms)
+
+    def _report_and_die(self) -> None:
+        try:
+            if self._node is not None and not self._node.is_disconnected:
+                self._node.flush_telemetry()
+        finally:
+            self._kill_now()
 
     def _kill_now(self) -> None:
         self._dying = True

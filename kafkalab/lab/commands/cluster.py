@@ -142,6 +142,9 @@ class ClientCommands(WireCommands, AclCommands):
         """A snapshot of the cluster."""
         raise NotImplementedError
 
+    def _refresh_levels(self) -> None:
+        """Bring the gauges up to date, if the cluster can be made to report."""
+
     def _topic_levels(self, topic: str) -> Mapping[LevelKey, Level]:
         """The gauges of one topic, its partitions and their replicas."""
         raise NotImplementedError
@@ -249,6 +252,7 @@ class ClientCommands(WireCommands, AclCommands):
 
         partitions = None
         if topic is not None:
+            self._refresh_levels()
             known = self._describe_topic(topic)
             numbers = range(len(known.partitions)) if partition is None else (partition,)
             partitions = [TopicPartition(topic, number) for number in numbers]

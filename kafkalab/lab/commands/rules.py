@@ -200,6 +200,7 @@ class RuleCommands:
     @query()
     def held(self) -> list[HeldRequest]:
         """Return the requests that fault injection rules are currently holding back, oldest first."""
+        self._supervisor.flush_telemetry()
         return self._rules.held
 
     @query()
@@ -209,6 +210,7 @@ class RuleCommands:
         :raises HostError: on timeout.
         """
         check_timeout(timeout)
+        self._supervisor.flush_telemetry()
         found: list[HeldRequest] = []
 
         def is_held(levels: Mapping[LevelKey, Level]) -> bool:

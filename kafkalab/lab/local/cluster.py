@@ -548,6 +548,9 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         if (runner := self._supervisor.live_runner(self._supervisor.node(node_id))) is not None:
             runner.set_link_faults(self._links.of(node_id))
 
+    def _refresh_levels(self) -> None:
+        self._supervisor.flush_telemetry()
+
     def _topic_levels(self, topic: str) -> Mapping[LevelKey, Level]:
         return self.hub.topic_levels(topic)
 

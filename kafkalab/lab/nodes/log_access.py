@@ -96,6 +96,7 @@ class LogAccess:
         """Wait for the followers to catch up, and return the selected replicas. Each partition's leader is listed before its followers."""
         check_types(HostError, str, topic=topic)
         check_types(HostError, int | None, partition=partition, node=node_id)
+        self._supervisor.flush_telemetry()
         view = LevelView(self._hub.topic_levels(topic))
         if (known := view.get(TopicKey(topic))) is None:
             raise HostError(translatable("Topic {topic!r} does not exist.").format(topic=topic))

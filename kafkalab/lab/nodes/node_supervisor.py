@@ -36,6 +36,7 @@ from kafkalab.lab.nodes.link_faults import LinkControl
 from kafkalab.lab.nodes.process_runner import ProcessRunner
 from kafkalab.lab.nodes.rule_control import RuleControl
 from kafkalab.lab.nodes.runner import Runner, RunnerFactory
+from kafkalab.lab.nodes.telemetry_flush import TelemetryFlush
 from kafkalab.lab.plan.layout import BROKER, CONTROLLER, NodePlan
 from kafkalab.lab.plan.ports import hold_ports
 from kafkalab.lab.snapshot import NodeFacts, active_controller, keys_of_node
@@ -151,6 +152,7 @@ class NodeSupervisor:
         self._clocks = clocks
         self._rules = rules
         self._closing = closing
+        self._flush = TelemetryFlush()
 
     @property
     def is_closing(self) -> bool:
@@ -198,6 +200,10 @@ class NodeSupervisor:
         """The :class:`Runner` for each node that is not down."""
         with self.changed:
             return [runner for node in self.nodes.values() if (runner := self.live_runner(node)) is not None]
+
+    def flush_telemetry(self) -> None:
+        """Bring the hub up to date with every node that responds."""
+        self._flush.run(self.live_runners())
 
     def wait_until_all_gone(self, timeout: float | None) -> bool:
         """Wait until all nodes are down. Return False on timeout."""

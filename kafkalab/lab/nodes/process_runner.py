@@ -35,7 +35,6 @@ KILL_WAIT_S: Final = 10.0
 EXIT_WAIT_S: Final = 2.0
 COMMAND_WAIT_S: Final = 5.0
 PAUSE_POLL_S: Final = 0.1
-FLUSH_WAIT_S: Final = 0.5
 LAST_REPORT_WAIT_S: Final = 3.0
 _HAS_STOP_SIGNAL: Final = hasattr(signal, "SIGSTOP")
 
@@ -72,6 +71,11 @@ class ProcessRunner:
     def is_alive(self) -> bool:
         """Whether the process is still running."""
         return self._child is not None and not self._gone.is_set()
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether the node has been paused."""
+        return self._is_paused
 
     def start(self) -> None:
         """Start the process without waiting for the node to be ready."""
@@ -154,10 +158,9 @@ class ProcessRunner:
         """Configure which requests the node captures. If the process is paused, return without waiting."""
         self._call_and_wait("set_capture", settings)
 
-    def flush_telemetry(self) -> None:
-        """Make the node send its telemetry and captured requests immediately. If the node's process is paused, return without waiting."""
-        if not self._is_paused:
-            self._call_and_wait("flush_telemetry")
+    def request_telemetry(self) -> Future[None]:
+        """Ask the node to report its current state and captured requests now. The future completes when the report has arrived."""
+        return self._call("flush_telemetry")
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call ``function`` in the node's process, with the running node as its argument, and return the result."""
@@ -171,12 +174,12 @@ class ProcessRunner:
                 return
 
     def pause(self) -> None:
-        """Suspend the process. On Windows, suspend its event loop instead. The node sends no responses after this method returns."""
+        """Suspend the node's event loop and, except on Windows, its process. The node sends no responses after this method returns."""
         if self.is_alive and not self._is_paused:
-            wait([self._call("flush_telemetry")], FLUSH_WAIT_S)
+            # The event loop stops first, so that the node acknowledges nothing after its last report.
+            wait([self._call("pause")], LAST_REPORT_WAIT_S if _HAS_STOP_SIGNAL else COMMAND_WAIT_S)
         self._is_paused = True
         if not _HAS_STOP_SIGNAL:
-            wait([self._call("pause")], COMMAND_WAIT_S)
             return
         self._signal(signal.SIGSTOP)
         # Signals are delivered asynchronously, so wait until the process has actually stopped.
@@ -189,8 +192,7 @@ class ProcessRunner:
         self._is_paused = False
         if _HAS_STOP_SIGNAL:
             self._signal(signal.SIGCONT)
-        else:
-            self._call("resume")
+        self._call("resume")
 
     def _signal(self, number: int) -> None:
         if self._child is not None and not self._gone.is_set():

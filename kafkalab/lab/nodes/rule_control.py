@@ -137,7 +137,8 @@ class RuleControl:
         with self._counted:
             verdict = self._book.decide(rule_ids)
             self._publish()
-        answer(verdict)
+            # Whoever sees the hit and then queries the node must find the verdict applied.
+            answer(verdict)
 
     def wait_for(self, settled: Callable[[], bool], timeout: float) -> bool:
         """Wait until the fault rules' counters satisfy a condition. Return False on timeout."""

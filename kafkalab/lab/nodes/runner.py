@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from concurrent.futures import Future
 from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.faults.disk import DiskFault
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 class Runner(Protocol):
     """Runs a node from startup to exit. Restarting the node requires a new runner."""
 
+    spec: NodeSpec
     on_exit: Callable[[str | None], None] | None
     """Called once when the node exits, possibly from another thread.
 
@@ -37,6 +39,10 @@ class Runner(Protocol):
     @property
     def is_alive(self) -> bool:
         """Whether the node is running or paused."""
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether the node has been paused."""
 
     def start(self) -> None:
         """Start the node and return immediately."""
@@ -80,8 +86,8 @@ class Runner(Protocol):
     def set_capture(self, settings: CaptureSettings) -> None:
         """Configure which requests the node captures. If the node is paused, return without waiting."""
 
-    def flush_telemetry(self) -> None:
-        """Make the node report its current state and captured requests immediately. If the node is paused, return without waiting."""
+    def request_telemetry(self) -> Future[None]:
+        """Ask the node to report its current state and captured requests now. The future completes when the report has arrived."""
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call ``function`` on the node's thread, with the running node as its argument. The function and its result must be picklable."""

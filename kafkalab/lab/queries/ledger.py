@@ -30,7 +30,7 @@ class LedgerAccess(ClientFindings):
     def flush_telemetry(self) -> None:
         """Block until all running nodes have reported their current state, captured requests and ledger data.
 
-        Without this call, nodes report only periodically. Paused nodes are skipped.
+        Without this call, nodes report only periodically. Paused and unresponsive nodes are skipped.
         """
         super().flush_telemetry()
         self._ledger.settle()

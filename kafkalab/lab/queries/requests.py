@@ -168,10 +168,9 @@ class CapturedRequests:
     def flush_telemetry(self) -> None:
         """Block until all running nodes have reported their current state and captured requests.
 
-        Without this call, nodes report only periodically. Paused nodes are skipped.
+        Without this call, nodes report only periodically. Paused and unresponsive nodes are skipped.
         """
-        for runner in self._supervisor.live_runners():
-            runner.flush_telemetry()
+        self._supervisor.flush_telemetry()
 
     def _check_capturing(self) -> None:
         if not self._ring.settings.of_clients:

@@ -38,8 +38,14 @@ class StateQueries:
     _supervisor: NodeSupervisor
 
     @query()
-    def describe(self) -> ClusterSnapshot:
-        """A snapshot of the cluster."""
+    def describe(self, *, sync: bool = True) -> ClusterSnapshot:
+        """Return a snapshot of the cluster that includes everything acknowledged before the call.
+
+        :param sync: if false, use the nodes' periodic reports, whose offsets and groups can be 50 ms old. This is cheaper in a loop.
+        """
+        check_types(HostError, bool, sync=sync)
+        if sync:
+            self._supervisor.flush_telemetry()
         return self._snapshot()
 
     @query()
@@ -49,6 +55,7 @@ class StateQueries:
         :raises HostError: on timeout. The message names the unmet condition.
         """
         deadline = time.monotonic() + timeout
+        self._supervisor.flush_telemetry()
         self._wait_until_healthy(deadline, partitions=True, only_running=False)
         self._wait_until_listening(deadline)
 
@@ -131,18 +138,17 @@ class StateQueries:
         deadline = time.monotonic() + timeout
         # Flush telemetry first. Stale values could wrongly satisfy the condition, for example because they omit records that were just
         # produced.
-        for runner in self._supervisor.live_runners():
-            runner.flush_telemetry()
+        self._supervisor.flush_telemetry()
         reason: str | None = translatable("its state is unknown")
         with self._levels_until(deadline, kinds=()) as changes:
             for _ in changes:
-                cluster = self.describe()
+                cluster = self._snapshot()
                 reason = why_not(cluster)
                 if reason is None:
                     return cluster, None
                 # Poll at a fixed interval. Taking a snapshot after every change would slow down failover in a large cluster.
                 self._closing.wait(SNAPSHOT_INTERVAL_S)
-        return self.describe(), reason
+        return self._snapshot(), reason
 
     def _snapshot(self) -> ClusterSnapshot:
         raise NotImplementedError

@@ -136,10 +136,10 @@ class LiveStage(ScenarioStage):
     # --- state -----------------------------------------------------------------------------------------
 
     def _node(self, node_id: int) -> NodeSnapshot:
-        return self.lab.describe().node(node_id)
+        return self.lab.describe(sync=False).node(node_id)
 
     def active_controller(self) -> int | None:
-        controller = self.lab.describe().controller
+        controller = self.lab.describe(sync=False).controller
         return None if controller < 0 else controller
 
     def partition(self, topic: str, index: int) -> PartitionState | None:

@@ -19,6 +19,7 @@ from kafkalab.client.group_descriptions import describe_by, list_groups
 from kafkalab.client.groups import remove_members
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.lab.errors import RuleRejected
+from kafkalab.lab.nodes.rule_control import held_in
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.testing.audit.feed import Feed
 from kafkalab.testing.audit.finite_feed import ExtraRecord, Stage, numbered_record
@@ -122,7 +123,7 @@ def _crash_at_early_commit(testbed: Testbed, baseline: Run) -> Script:
 
 def _release_plain_fetches(testbed: Testbed) -> None:
     """Let any blocked ShareFetch requests proceed if they carry no acknowledgments."""
-    for held in testbed.host.held():
+    for held in held_in(testbed.host.hub.levels()):
         if not any("acknowledgement_batches" in field.path for field in held.fields):
             # Ignore the error if the client has disconnected in the meantime.
             with suppress(RuleRejected):
@@ -154,7 +155,7 @@ def kill_application(testbed: Testbed) -> Script:
     # Keep the fault rule until the brokers notice the disconnect and discard the held requests. Removing the rule earlier would let the
     # brokers process those requests.
     host.flush_telemetry()
-    yield from wait_until(lambda: not host.held(), DISCONNECT_WAIT_S)
+    yield from wait_until(lambda: not held_in(host.hub.levels()), DISCONNECT_WAIT_S)
     host.clear_rules()
 
 
@@ -195,7 +196,7 @@ def _needs_write(baseline: Run) -> str:
 
 def _add_instance(testbed: Testbed, baseline: Run) -> Script:
     def member_ids() -> set[str]:
-        return {member.member_id for group in testbed.host.describe().groups.values() for member in group.members}
+        return {member.member_id for group in testbed.host.describe(sync=False).groups.values() for member in group.members}
 
     def has_joined() -> bool:
         for row in testbed.rows:
@@ -207,7 +208,7 @@ def _add_instance(testbed: Testbed, baseline: Run) -> Script:
         return bool(member_ids() - first_members)
 
     def is_rebalanced() -> bool:
-        return has_joined() and all(group.state == "Stable" for group in testbed.host.describe().groups.values() if group.members)
+        return has_joined() and all(group.state == "Stable" for group in testbed.host.describe(sync=False).groups.values() if group.members)
 
     while not (testbed.is_consuming and (first_members := member_ids())):
         yield

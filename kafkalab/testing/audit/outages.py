@@ -33,7 +33,7 @@ def kill_and_restart(host: ClusterHost, broker_id: int) -> Steps:
     """Kill a broker in the first step, and restart it after the failover."""
     host.kill(broker_id)
     killed_at = time.monotonic()
-    while not host.describe().node(broker_id).fenced and time.monotonic() < killed_at + FENCING_WAIT_S:
+    while not host.describe(sync=False).node(broker_id).fenced and time.monotonic() < killed_at + FENCING_WAIT_S:
         yield "The run ended before its partitions had a new leader."
     note = f"Its partitions were without a leader for {time.monotonic() - killed_at:.1f} s."
     host.restart(broker_id)
@@ -57,6 +57,6 @@ def _until_healthy(host: ClusterHost, note: str) -> Steps:
     while time.monotonic() < deadline:
         yield note
         with suppress(HostError):
-            host.wait_until_healthy(timeout=0)
+            host.check_healthy()
             return
     host.wait_until_healthy(timeout=0)

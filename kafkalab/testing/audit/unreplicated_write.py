@@ -123,7 +123,7 @@ def _let_application_move_on(testbed: Testbed, released_ms: float, *, awaits_com
 
 
 def _partitions(host: ClusterHost, write: _Write) -> list[PartitionSnapshot]:
-    cluster = host.describe()
+    cluster = host.describe(sync=False)
     return [cluster.partition(part.topic, part.partition) for part in partitions_of(write.row) if part.topic == write.topic]
 
 

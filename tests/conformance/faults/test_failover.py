@@ -204,7 +204,7 @@ def test_a_new_coordinator_knows_the_committed_offsets() -> None:
         assert len(take(consumer, 60)) == 60
         consumer.commit(asynchronous=False)
         consumer.close()
-        group = wait_for(lambda: lab.describe().groups.get("readers"), "the group's first report")
+        group = lab.describe().groups["readers"]
         lab.kill(group.coordinator)
         consumer = Consumer(settings)
         consumer.subscribe(["orders"])

@@ -51,7 +51,6 @@ class Target:
         def end_offset() -> int:
             return max(self.state().log_end_offsets.values(), default=0)
 
-        self.lab.flush_telemetry()
         before = end_offset()
         with self.writing():
             wait_for(lambda: end_offset() > before or self.state().leader < 0, "more records")

@@ -195,7 +195,6 @@ class Judge:
         """All records, read when every replica has them."""
 
         def ends() -> list[int] | None:
-            self._lab.flush_telemetry()
             partitions = self._lab.describe().topics[self._topic].partitions
             is_settled = all(
                 partition.is_healthy and set(partition.log_end_offsets.values()) == {partition.high_watermark} for partition in partitions

@@ -44,7 +44,6 @@ def consumer_process(lab: Lab, group: str, config: dict[str, object], kind: str 
 
 
 def members(lab: Lab, group: str) -> list[GroupMemberSnapshot]:
-    lab.flush_telemetry()
     found = lab.describe().groups.get(group)
     return [] if found is None else list(found.members)
 

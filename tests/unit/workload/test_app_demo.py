@@ -53,7 +53,6 @@ def write_old_record(lab: ClusterHost, topic: str) -> None:
 
 
 def log_start(lab: ClusterHost, topic: str) -> int:
-    lab.flush_telemetry()
     return lab.describe().partition(topic, 0).replica_states[1].log_start_offset
 
 

@@ -147,7 +147,6 @@ def test_records_flow_through_a_real_cluster_and_to_a_group_of_four() -> None:
         workload = Workload(lab.bootstrap_servers, rate_per_s=500)
         workload.start()
         until(workload, reader, lambda status: status.consumed >= 200)
-        lab.flush_telemetry()
         assert len(lab.describe().topics["demo-orders"].partitions) == 3
         while len(lab.describe().groups["demo-billing"].members) < 4:
             assert reader.wait_changed(30)

@@ -393,5 +393,5 @@ def test_ending_the_fault_lets_a_silenced_client_deliver(live: LiveWindow, name:
         live.context.take_notice_action(findings.marks[link].actions[0])
         live.wait(lambda: not producer.flush(0))
         assert live.lab.rules() == []
-        live.wait(lambda: live.lab.describe().partition(name, 0).high_watermark == 2)
+        assert live.lab.describe().partition(name, 0).high_watermark == 2
         live.wait(lambda: link not in findings.marks)

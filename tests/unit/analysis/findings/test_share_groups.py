@@ -36,7 +36,6 @@ def test_a_poison_record_is_found_and_rules_leave_the_session_whole() -> None:
             assert rows(response)[0].error_code == Errors.KAFKA_STORAGE_ERROR and not rows(response)[0].acquired_records
         assert ann.take((3, 4, ACCEPT)) == [(5, 9, 1)]
 
-        lab.flush_telemetry()
         epoch = lab.describe().groups["g"].generation
         lab.add_rule(expire=True, group="g")
         assert heartbeat(ann, epoch).error_code == Errors.UNKNOWN_MEMBER_ID
