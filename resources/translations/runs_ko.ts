@@ -291,6 +291,10 @@
       <translation>환경 변수</translation>
     </message>
     <message>
+      <source>A # after a space starts a comment. To keep it, put the whole value in quotes.</source>
+      <translation>공백 뒤의 #부터는 주석입니다. 값에 포함하려면 값 전체를 따옴표로 감싸세요.</translation>
+    </message>
+    <message>
       <source>Sample Python stacks</source>
       <translation>Python 스택 샘플 수집</translation>
     </message>

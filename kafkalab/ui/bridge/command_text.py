@@ -20,6 +20,9 @@ _POSIX_OPERATOR: Final = re.compile(r"[|&;<>]+")
 _WINDOWS_OPERATOR: Final = re.compile(r"[|&<>]+")
 _WINDOWS_PIECE: Final = re.compile(r'(?P<backslashes>\\*)"|(?P<space>\s)|\\+|[^\\"\s]+')
 _ASSIGNMENT: Final = re.compile(r"(?:export\s+)?(?P<name>[A-Za-z_][\w.-]*)=(?P<value>.*)")
+_QUOTES: Final = "\"'"
+_COMMENT: Final = re.compile(r"\s#")
+_QUOTED_VALUE: Final = re.compile(r"""(?P<quote>["'])(?P<value>.*?)(?P=quote)(?:\s+#.*)?""")
 
 
 def split_command(text: str, *, is_windows: bool = IS_WINDOWS, has_environment_field: bool = True) -> tuple[str, ...]:
@@ -53,6 +56,8 @@ def join_command(command: Sequence[str], *, is_windows: bool = IS_WINDOWS) -> st
 def parse_variables(text: str) -> tuple[tuple[str, str], ...]:
     """Parse lines of the form ``NAME=value``, as in a ``.env`` file.
 
+    A ``#`` after whitespace starts a comment, except in a quoted value. There are no escapes, and nothing is expanded.
+
     :raises ValueError: if a line has another form.
     """
     variables = {}
@@ -62,18 +67,38 @@ def parse_variables(text: str) -> tuple[tuple[str, str], ...]:
         assignment = _ASSIGNMENT.fullmatch(line)
         if assignment is None:
             raise ValueError(tr("Line {number} of the environment is not of the form NAME=value.").format(number=number))
-        value = assignment["value"]
-        variables[assignment["name"]] = value[1:-1] if _is_quoted(value) else value
+        variables[assignment["name"]] = _parse_value(assignment["value"])
     return tuple(variables.items())
 
 
 def format_variables(variables: Iterable[tuple[str, str]]) -> str:
     """Return the text that :func:`parse_variables` turns into these variables."""
-    return "\n".join(f'{name}="{value}"' if _is_quoted(value) or value != value.strip() else f"{name}={value}" for name, value in variables)
+    return "\n".join(f"{name}={_format_value(value)}" for name, value in variables)
+
+
+def _parse_value(text: str) -> str:
+    if _is_quoted(text) and not _safe_quotes(text[1:-1]):
+        # Without escapes, this is the only way to write such a value.
+        return text[1:-1]
+    if (quoted := _QUOTED_VALUE.fullmatch(text)) is not None:
+        return quoted["value"]
+    return _COMMENT.split(text)[0].rstrip()
+
+
+def _format_value(value: str) -> str:
+    if value == value.strip() and _parse_value(value) == value:
+        return value
+    quote = (_safe_quotes(value) or _QUOTES)[0]
+    return quote + value + quote
+
+
+def _safe_quotes(value: str) -> str:
+    """Return the quotes that can enclose a value without a part of it looking like a closing quote and a comment."""
+    return "".join(quote for quote in _QUOTES if not re.search(rf"{quote}\s+#", value))
 
 
 def _is_quoted(value: str) -> bool:
-    return len(value) >= 2 and value[0] in "\"'" and value[0] == value[-1]
+    return len(value) >= 2 and value[0] in _QUOTES and value[0] == value[-1]
 
 
 def _with_home(word: str) -> str:

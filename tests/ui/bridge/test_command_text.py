@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import pytest
+from hypothesis import example, given, settings
+from hypothesis import strategies as st
 
 from kafkalab.ui.bridge.command_text import format_variables, join_command, parse_variables, split_command
 
@@ -48,3 +50,31 @@ def test_formatted_variables_are_read_back() -> None:
 def test_a_bad_line_is_named_by_its_number() -> None:
     with pytest.raises(ValueError, match="2"):
         parse_variables("A=1\nsecret")
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("{bootstrap}  # the cluster", "{bootstrap}"),
+        ("1\t#one # two", "1"),
+        (" # empty", ""),
+        ('"a # b" # comment', "a # b"),
+        ("'a' # it's short", "a"),
+        ('"earliest" # or "latest"', "earliest"),
+        ("#fff", "#fff"),
+        ("pass#word", "pass#word"),
+        (r'"C:\new\$HOME\" # literal', "C:\\new\\$HOME\\"),
+        ('"{"a": "b"}"', '{"a": "b"}'),
+    ],
+)
+def test_a_comment_is_not_part_of_the_value(text: str, value: str) -> None:
+    assert parse_variables(f"A={text}") == (("A", value),)
+
+
+@pytest.mark.integration
+@settings(max_examples=2_000)
+@given(st.lists(st.sampled_from([*"\"' \t#\\$=", '" #', "' #"]) | st.characters(exclude_characters="\n")).map("".join))
+@example("""a" # b' # c""")
+def test_every_value_of_one_line_survives_editing(value: str) -> None:
+    variables = (("A", value), ("B", value))
+    assert parse_variables(format_variables(variables)) == variables

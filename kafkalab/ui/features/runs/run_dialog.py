@@ -71,6 +71,7 @@ class RunDialog(SavedRunDialog):
         self.directory = self.directory_field(tr("Working directory"), spec.directory or _default_directory())
         self.variables = _TextField(tr("Environment"), "KAFKA_BROKERS={bootstrap}", 3)
         self.variables.setPlainText(format_variables(spec.variables))
+        self.variables.setToolTip(tr("A # after a space starts a comment. To keep it, put the whole value in quotes."))
         self.provided = label("", "muted", wrap=True, selectable=True)
         self.stacks = QCheckBox(tr("Sample Python stacks"))
         self.stacks.setChecked(spec.has_python_hook)
