@@ -1,31 +1,103 @@
-"""Finds passwords embedded in URLs, Oracle connection strings and parameters."""
+"""Finds passwords by their surroundings: in URLs, connection strings, settings, arguments and source lines.
+
+Every repetition that can fail is bounded, so the patterns take linear time.
+"""
 
 from __future__ import annotations
 
 import re
-from typing import Final
+from collections.abc import Iterable
+from typing import Final, NamedTuple
 
 MASK: Final = "••••••"
+_IN_URL: Final = r"""
+    (?<=://) [^\s/:@]{0,200} : ([^\s/]{1,500}) @
+  | (?<=:thin:) [^\s/@]{1,200} / ([^\s@]{1,500}) @
+"""
 _EMBEDDED: Final = re.compile(
-    r"""(?<=://) [^\s/:@]{0,200} : ([^\s/]{1,500}) @
-      | (?<=:thin:) [^\s/@]{1,200} / ([^\s@]{1,500}) @
+    _IN_URL
+    + r"""
       | (?:password|passwd|pwd|secret|token|api_?key) \\?"? \s? [=:] \s?
         (?!null$|\[hidden]$)  # How Kafka logs a password that is absent, and one that is set.
-        ("[^"\n]+"|'[^'\n]+'|\{[^}\n]+\}|[^\s&;,"']+)""",
+        ("[^"\n]+"|'[^'\n]+'|\{[^}\n]{1,2000}\}|[^\s&;,"']+)""",
     re.IGNORECASE | re.VERBOSE,
 )
 
+_NAME_END: Final = r"""(?:
+    password | passwd | passphrase | secret | token | (?:api|access|secret|private) [._-]? key | auth [._] user [._] info
+  | pwd (?! \\?["']? \ ? [=:] \ ? \\?["']? (?:/|[a-z]:[\\/]) )  # The variable PWD is a directory.
+)"""
+# The closing quote is missing from a line that was cut.
+_QUOTED: Final = r"""[bfru@]? (?:
+    "(?:"")? ((?:\\.|[^"\\\n])+) | '(?:'')? ((?:\\.|[^'\\\n])+) | `([^`\n]+) | \\["'] ((?:(?!\\["']).)+)
+)"""
+_NO_VALUE: Final = r"""
+    (?:null|none|nil|undefined|true|false|str|string|\[hidden]) (?![^\s,;)}])
+  | [\w.]{1,100} [(\[] ["')]  # Code that fetches the value, such as os.environ["PASSWORD"].
+  | \\["']
+"""
+_PRINTED: Final = re.compile(
+    rf"""{_IN_URL}
+      | (?<=://) [^\s/:@]{{0,200}} : (?!\d+…) ([^\s/@…]{{1,500}}) …  # A URL that was cut in its password.
+      | authorization \W{{1,6}} (?:bearer|basic) \ ([\w.~+/=-]+)
+      | (?<![\w-]) --? [\w.-]{{0,60}} {_NAME_END} \ (?: {_QUOTED} | ([^\s"'-] \S*) )
+      | {_NAME_END} (?:
+            (?: ["'], | _config, | \( | :\ ?\w{{1,20}}\ ?= ) [ \t]{{0,40}} {_QUOTED}
+          | (?:\\?["'])? \]? [ \t]{{0,40}} (?> := | => | ={{1,3}} | :(?!:) ) [ \t]{{0,40}}
+            (?: {_QUOTED} | (?!{_NO_VALUE}) (\{{ [^}}\n]{{1,200}} \}} | [^\s&;,"']+) )
+        )""",
+    re.IGNORECASE | re.VERBOSE,
+)
+_OPTION: Final = re.compile(rf"--? [\w.-]{{0,60}} {_NAME_END}", re.IGNORECASE | re.VERBOSE)
+_HINTS: Final = ("://", ":thin:", "auth", "pass", "pwd", "secret", "token", "key")
+"""Each match of ``_PRINTED`` needs one of these. Looking for them is much faster than the pattern."""
+
+
+class Span(NamedTuple):
+    start: int
+    end: int
+
 
 def passwords_in(text: str) -> list[str]:
-    """Return the passwords found in a string, in order of appearance."""
-    return [found[found.lastindex or 0] for found in _EMBEDDED.finditer(text)]
+    """Return the passwords found in a config value, in order of appearance."""
+    return [text[start:end] for start, end in _spans(_EMBEDDED, text)]
 
 
 def without_passwords(text: str) -> str:
-    """Return the text with every password masked."""
+    """Return a config value with every password masked."""
+    return mask_spans(text, _spans(_EMBEDDED, text))
 
-    def hidden(found: re.Match[str]) -> str:
-        start, end = found.span(found.lastindex or 0)
-        return text[found.start() : start] + MASK + text[end : found.end()]
 
-    return _EMBEDDED.sub(hidden, text)
+def printed_passwords(text: str) -> list[Span]:
+    """Find the passwords in a program's output, command line or source code."""
+    lowered = text.lower()
+    return _spans(_PRINTED, text) if any(hint in lowered for hint in _HINTS) else []
+
+
+def is_password_option(word: str) -> bool:
+    """Whether a command's argument is an option such as ``--db-password``."""
+    return _OPTION.fullmatch(word) is not None
+
+
+def merged(spans: Iterable[Span]) -> list[Span]:
+    """Sort spans, and join those that touch or overlap."""
+    result: list[Span] = []
+    for span in sorted(spans):
+        if result and span.start <= result[-1].end:
+            result[-1] = Span(result[-1].start, max(result[-1].end, span.end))
+        else:
+            result.append(span)
+    return result
+
+
+def mask_spans(text: str, spans: Iterable[Span]) -> str:
+    kept = []
+    position = 0
+    for span in merged(spans):
+        kept.append(text[position : span.start])
+        position = span.end
+    return MASK.join([*kept, text[position:]]) if kept else text
+
+
+def _spans(pattern: re.Pattern[str], text: str) -> list[Span]:
+    return [Span(*found.span(found.lastindex or 0)) for found in pattern.finditer(text)]
