@@ -18,6 +18,7 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.client.login import ADMIN
 from kafkalab.control.discovery import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.control.records import RecordRoutes
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaProgram
 from kafkalab.lab.errors import HostError
@@ -25,6 +26,7 @@ from kafkalab.lab.local.environment import environment_of
 from kafkalab.lab.queries.state import READY_TIMEOUT_S, SNAPSHOT_INTERVAL_S
 from kafkalab.lab.query import query
 from kafkalab.lab.runs.environment import ClusterEnvironment
+from kafkalab.lab.runs.marking import marked_report
 from kafkalab.lab.runs.reports import RunReply, RunReport
 from kafkalab.records import seeding
 
@@ -121,7 +123,8 @@ class ControlQueries(RecordRoutes):
     @query(read_only=False, local_only=True)
     def report_run(self, report: RunReport) -> RunReply:
         """Report a program's state and output, and return the requests for its runner. ``kafkalab run`` calls this."""
-        return self._service.runs.report(report)
+        # The follower of a log file does not know its program's variables.
+        return self._service.runs.report(marked_report(report, KnownSecrets([self._service.lab.token])))
 
     @query()
     def java_programs(self) -> dict[str, JavaProgram]:

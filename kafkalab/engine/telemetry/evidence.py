@@ -21,6 +21,15 @@ RecordEvidence = Literal["offset", "variable", "value", "missing-field", "format
 - ``missing-field``: the exception is about a field that the record lacks.
 - ``format``: the exception is a parse error, and the record is not in that format.
 """
+MarkedField = Literal["text", "message", "wrapper", "source"]
+
+
+class SecretMark(NamedTuple):
+    """The position of a secret value in a field's text. For ``source``, the lines are joined with line feeds."""
+
+    field: MarkedField
+    start: int
+    end: int
 
 
 class RecordPosition(NamedTuple):
@@ -91,6 +100,7 @@ class PrintedException(NamedTuple):
     """The process, if the Python hook has reported it."""
     wrapper: str = ""
     """The type and message of the innermost exception that wraps this one and says something more."""
+    secret_marks: tuple[SecretMark, ...] = ()
 
     @property
     def headline(self) -> str:
@@ -155,6 +165,7 @@ class StackSample(NamedTuple):
     """The record that the code is handling, as seen by the Python hook."""
     text: str = ""
     """The thread's or task's whole stack."""
+    secret_marks: tuple[SecretMark, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -7,6 +7,7 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.evidence import SecretMark
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 
 OUTPUT_LINES_MAX: Final = 2_000
@@ -86,6 +87,7 @@ class OutputLine(NamedTuple):
     stream: Stream = "stdout"
     omitted_bytes: int = 0
     """How much output was left out before this line, because the program printed more than is kept."""
+    secret_marks: tuple[SecretMark, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -6,9 +6,10 @@ import re
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException, RecordPosition, StackSample
+from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException, RecordPosition, SecretMark, StackSample
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX
 from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OUTPUT_LINES_MAX, OutputLine, Run
+from kafkalab.engine.telemetry.secret_marks import MARKS_MAX
 from kafkalab.lab.runs.reports import ReportedException, ReportedSample, RunReport
 
 EXCEPTIONS_MAX: Final = 10
@@ -67,7 +68,7 @@ def _run(run: Run) -> Run:
 
 def _line(line: OutputLine, now_ms: float) -> OutputLine:
     text = shortened(line.text).replace("\n", " ")
-    return OutputLine(_recent(line.at_ms, now_ms), text, line.stream, _within(line.omitted_bytes, 0, _INT64_MAX))
+    return OutputLine(_recent(line.at_ms, now_ms), text, line.stream, _within(line.omitted_bytes, 0, _INT64_MAX), _marks(line.secret_marks))
 
 
 def _occurrence(occurrence: ReportedException, now_ms: float) -> ReportedException:
@@ -84,6 +85,7 @@ def _exception(exception: PrintedException) -> PrintedException:
         named_record=_position(exception.named_record),
         held_record=_position(exception.held_record),
         pid=exception.pid if _is_pid(exception.pid) else None,
+        secret_marks=_marks(exception.secret_marks),
     )
 
 
@@ -93,6 +95,7 @@ def _sample(sample: StackSample) -> StackSample:
         waiting_in=shortened(sample.waiting_in, _WORD_LENGTH_MAX),
         record=_position(sample.record),
         text=shortened(sample.text, TRACE_LENGTH_MAX),
+        secret_marks=_marks(sample.secret_marks),
     )
 
 
@@ -105,6 +108,10 @@ def _location(location: CodeLocation) -> CodeLocation:
         source_start=_within(location.source_start),
         source=tuple(shortened(line, _WORD_LENGTH_MAX) for line in location.source[:SOURCE_LINES_MAX]),
     )
+
+
+def _marks(marks: tuple[SecretMark, ...]) -> tuple[SecretMark, ...]:
+    return tuple(SecretMark(mark.field, _within(mark.start), _within(mark.end)) for mark in marks[:MARKS_MAX])
 
 
 def _position(position: RecordPosition | None) -> RecordPosition | None:

@@ -180,6 +180,8 @@ class UpRun:
                 self._running_before = {each.service for each in containers if each.is_running and not each.is_relay}
                 self._watch = ProjectWatch(self._options, self._relays, definitions, containers, self._report_run)
                 self._resources.callback(self._watch.close)
+            else:
+                self._watch.add_services(definitions)
             return self._watch
 
     def _check_stopping(self) -> None:

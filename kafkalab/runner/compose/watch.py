@@ -7,14 +7,17 @@ import threading
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, list_containers
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
+from kafkalab.lab.runs.marking import marking
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.cleanup import Cleanup
 from kafkalab.runner.compose.command import DockerCommand
 from kafkalab.runner.compose.container_run import ContainerRun
 from kafkalab.runner.compose.events import Events
 from kafkalab.runner.compose.relay_run import RelayRun
+from kafkalab.runner.compose.secrets import add_service_secrets
 from kafkalab.runner.compose.sources import ServiceSources
 from kafkalab.runner.reporter import ReportRun
 
@@ -46,9 +49,11 @@ class ProjectWatch:
         """The containers, except those that have been stopped since before the session."""
         self._options = options
         self._relays = relays
-        self._definitions = definitions
+        self._definitions: dict[str, Any] = {}
+        self._secrets = KnownSecrets()
+        self.add_services(definitions)
         self._before = before
-        self._report_run = report_run
+        self._report_run = marking(report_run, self._secrets)
         self._lock = threading.Lock()
         self._wake = threading.Event()
         self._is_closed = False
@@ -60,6 +65,12 @@ class ProjectWatch:
         self._relay_run = RelayRun(options, relays, report_run, self.refresh)
         self._thread = threading.Thread(target=self._watch, name="kafkalab-compose-watch", daemon=True)
         self._thread.start()
+
+    def add_services(self, definitions: Mapping[str, Any]) -> None:
+        """Take the definitions of services that are about to start. One service can print another's secrets."""
+        self._definitions.update(definitions)
+        for definition in definitions.values():
+            add_service_secrets(definition or {}, self._secrets)
 
     def refresh(self) -> bool:
         """Read the containers' states, and report them. Return whether that was possible."""
