@@ -9,11 +9,13 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, Run, RunOrigin
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.processes.executables import find_executable
+from kafkalab.lab.runs.marking import marking
 from kafkalab.lab.runs.reports import ReportedSample, RunRequest
 from kafkalab.lab.runs.sources import Sources
 from kafkalab.runner.buffer import OutputBuffer, wall_ms
@@ -101,6 +103,8 @@ class Runner:
             unread_streams=unread_streams(options.routes),
         )
         self._requests: queue.SimpleQueue[RunRequest | None] = queue.SimpleQueue()
+        self._secrets = KnownSecrets()
+        report_run = marking(report_run, self._secrets)
         self._reporter = Reporter(
             report_run, complete=self._complete, on_request=self._requests.put, on_gone=self._listener.on_cluster_gone
         )
@@ -171,6 +175,8 @@ class Runner:
         options = self._options
         if options.has_python_hook:
             launch = launch._replace(environment={**launch.environment, **self._python_hook().environment(launch.environment)})
+        self._secrets.add_variables(launch.environment)
+        self._secrets.add_arguments(launch.command)
         reading = OutputReading([route.streams[0] for route in options.routes], self._reporter.add_output)
         copies = [] if options.copy_to is None else [options.copy_to]
         routes = {route: [reading.buffers[route.streams[0]], *copies] for route in options.routes}
