@@ -29,7 +29,7 @@ from kafkalab.cli.lesson import lesson
 from kafkalab.cli.log_level import LogLevel, set_up_log
 from kafkalab.cli.open_file import open_file
 from kafkalab.cli.record_files import add_record_files
-from kafkalab.cli.recording import RecordContents, RecordFile, check_record_file, with_recording
+from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file, with_recording
 from kafkalab.cli.run import run as run_command
 from kafkalab.engine.common.missing_parts import require_window
 
@@ -148,6 +148,7 @@ def serve(
     overwrite: Annotated[bool, typer.Option("--overwrite", help="Overwrite the --save-requests file if it exists.")] = False,
     record: RecordFile = None,
     record_contents: RecordContents = True,
+    record_output: RecordOutput = True,
     log_level: LogLevel = "info",
 ) -> None:
     """Run a headless cluster. SIGTERM or Ctrl+C shuts it down gracefully."""
@@ -155,7 +156,7 @@ def serve(
     with long_lived_imports():
         from kafkalab.cli.serve import run
 
-    options = with_recording("serve", read_options("serve", given), record, record_contents)
+    options = with_recording("serve", read_options("serve", given), record, record_contents, has_output=record_output)
     raise typer.Exit(run(options, takes_orders=orders, captures=capture, traces=trace, requests_file=save_requests, overwrite=overwrite))
 
 

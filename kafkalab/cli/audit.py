@@ -16,7 +16,7 @@ import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, takes_cluster_options
 from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variables, fail, prepare
-from kafkalab.cli.recording import RecordContents, RecordFile, check_record_file
+from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file
 from kafkalab.cli.report_files import STANDARD_OUTPUT, JsonFile, JUnitFile, check_destinations, clear_reports, write_report
 from kafkalab.engine.common.shell_lines import shell_line
 from kafkalab.engine.common.terminal_output import unescaped
@@ -107,6 +107,7 @@ def audit(
     junit: JUnitFile = None,
     record: RecordFile = None,
     record_contents: RecordContents = True,
+    record_output: RecordOutput = True,
 ) -> None:
     """Run an application under each standard fault, and check that it recovers without losing records.
 
@@ -159,7 +160,7 @@ def audit(
     clear_reports("audit", files, is_report)
     collect_rarely()
     setup = AuditSetup(
-        options=replace(options, record=RecordOptions(path=record, has_contents=record_contents, source="audit")),
+        options=replace(options, record=RecordOptions(path=record, has_contents=record_contents, has_output=record_output, source="audit")),
         command=command,
         templates=templates,
         feeds=feeds,
@@ -173,7 +174,7 @@ def audit(
         jobs=jobs,
         given_names=given_names(fault or ()),
     )
-    report = Report(command)
+    report = Report(command, secrets=setup.secrets)
     status = _run(setup, faults, report, lambda line: typer.echo(line, err=STANDARD_OUTPUT in files), is_strict=strict)
     for path, form in files.items():
         write_report("audit", path, form(report))

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Final, NoReturn
 import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_options, takes_cluster_options
-from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
+from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, with_recording
 
 if TYPE_CHECKING:
     from kafkalab.lab.options import ClusterOptions
@@ -46,6 +46,7 @@ def execute(
     env: Variables = None,
     record: RecordFile = None,
     record_contents: RecordContents = True,
+    record_output: RecordOutput = True,
     quiet: Quiet = False,
     opens_app: Annotated[
         bool,
@@ -67,7 +68,7 @@ def execute(
     options, templates = prepare("exec", given, command, env, brokers=1, controllers=1)
     if opens_app and options.control is None:
         fail("exec", "--open needs the control API. Remove --no-control.", EXIT_USAGE)
-    options = with_recording("exec", options, record, record_contents, os.path.basename(command[0]))
+    options = with_recording("exec", options, record, record_contents, os.path.basename(command[0]), has_output=record_output)
     from kafkalab.runner.runner import cannot_run
     from kafkalab.testing.execution import Execution
 

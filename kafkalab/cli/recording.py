@@ -22,6 +22,13 @@ RecordFile = Annotated[
 RecordContents = Annotated[
     bool, typer.Option("--record-contents/--no-record-contents", help="Include record keys and values in the recording.")
 ]
+RecordOutput = Annotated[
+    bool,
+    typer.Option(
+        "--record-output/--no-record-output",
+        help="Include programs' output and source lines in the recording, unless --no-record-contents is set.",
+    ),
+]
 
 
 def check_record_file(command: str, path: Path | None) -> None:
@@ -37,11 +44,13 @@ def check_record_file(command: str, path: Path | None) -> None:
         raise typer.Exit(EXIT_USAGE) from None
 
 
-def with_recording(command: str, options: ClusterOptions, path: Path | None, has_contents: bool, title: str = "") -> ClusterOptions:
+def with_recording(
+    command: str, options: ClusterOptions, path: Path | None, has_contents: bool, title: str = "", *, has_output: bool = True
+) -> ClusterOptions:
     """Return the cluster options with recording enabled if a path is given."""
     from kafkalab.lab.options import RecordOptions
 
     check_record_file(command, path)
     if path is None:
         return options
-    return replace(options, record=RecordOptions(path=path, has_contents=has_contents, source=command, title=title))
+    return replace(options, record=RecordOptions(path=path, has_contents=has_contents, has_output=has_output, source=command, title=title))

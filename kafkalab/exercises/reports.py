@@ -7,6 +7,7 @@ import re
 from typing import Any, Final
 
 from kafkalab.analysis.junit import JUnitCase, Outcome, junit_xml
+from kafkalab.analysis.masking import masked
 from kafkalab.engine.common.texts import joined
 from kafkalab.exercises.results import CaseResult, CaseState, CheckResult, Failure
 
@@ -16,6 +17,7 @@ _START: Final = re.compile(rb'\{\s+"format": \d+,\s+"exercise": |<\?xml [^>]*>\s
 
 
 def as_json(result: CheckResult) -> str:
+    result = masked(result, result.secrets)
     report = {
         "format": JSON_FORMAT,
         "exercise": result.exercise,
@@ -29,6 +31,7 @@ def as_json(result: CheckResult) -> str:
 
 
 def as_junit(result: CheckResult) -> str:
+    result = masked(result, result.secrets)
     cases = [
         JUnitCase(
             name=case.name,

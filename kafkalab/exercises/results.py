@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, NamedTuple
 
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import CodeLocation
 
 CaseState = Literal["pending", "running", "passed", "failed", "skipped"]
@@ -85,6 +86,8 @@ class CheckResult:
     cases: tuple[CaseResult, ...]
     error: str = ""
     """Why the check has no verdict, for example because it was canceled or Java is missing."""
+    secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
+    """The secrets that the program was given. JSON and JUnit reports mask them."""
 
     @property
     def passed_count(self) -> int:

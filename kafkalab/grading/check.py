@@ -13,6 +13,7 @@ from typing import Final
 
 from kafkalab.analysis.recording.file import SUFFIX, is_recording
 from kafkalab.client.errors import ClientError
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.inputs import InputRecord, generate_input
@@ -56,6 +57,7 @@ class Check:
         self._variables = variables
         self._seed = seed
         self._cancel = cancel
+        self._secrets = KnownSecrets()
         self._cases = {case.name: CaseResult(name=case.name, title=exercise.case_titles[case.name]) for case in self._spec.cases}
         self._baseline: Observation | None = None
 
@@ -80,7 +82,9 @@ class Check:
         return replace(self._result(), error=error)
 
     def _result(self) -> CheckResult:
-        return CheckResult(exercise=self._exercise.id, command=self._command, seed=self._seed, cases=tuple(self._cases.values()))
+        return CheckResult(
+            exercise=self._exercise.id, command=self._command, seed=self._seed, cases=tuple(self._cases.values()), secrets=self._secrets
+        )
 
     def _run_case(self, case: CaseSpec, invocation: Invocation) -> CaseResult:
         result = self._cases[case.name]
@@ -96,7 +100,7 @@ class Check:
         if is_recording(recording):
             with suppress(OSError):
                 recording.unlink()
-        with closing(CommandCluster(cluster_options(case, result.title))) as cluster:
+        with closing(CommandCluster(cluster_options(case, result.title), self._secrets)) as cluster:
             cluster.start()
             failure = self._run_program(cluster, seen, invocation)
             if failure is not None and seen.requests.has_connected:

@@ -11,6 +11,7 @@ from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.exercises.results import Cause, Failure
 from kafkalab.grading.observation import Observation
+from kafkalab.lab.runs.limits import shortened
 
 HEADLINE_LENGTH_MAX: Final = 240
 _PYTHON_SYNTAX_ERRORS: Final = ("SyntaxError", "IndentationError", "TabError")
@@ -23,7 +24,7 @@ def last_exception(output: str) -> PrintedException | None:
 
 
 def describe(error: PrintedException) -> str:
-    headline = one_line((error.headline if error.language else error.message)[:HEADLINE_LENGTH_MAX])
+    headline = one_line(shortened(error.headline if error.language else error.message, HEADLINE_LENGTH_MAX))
     return headline if error.location is None else f"{one_line(str(error.location))}: {headline}"
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import os
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, Self
 
@@ -55,6 +56,7 @@ class Lab(LocalCluster):
     :param capture_mb: the buffer size for :meth:`requests`; 0 disables capture.
     :param record: the file to record to while the cluster runs, such as ``run.kafkalab``. View the recording with ``kafkalab open``.
     :param record_contents: if False, the recording omits record keys, values and headers, as well as the data in user-created znodes.
+    :param record_output: if False, the recording omits the output and source lines of programs. So does ``record_contents=False``.
     :param zookeeper: the number of ZooKeeper nodes (1, 3 or 5). If set, the cluster runs in ZooKeeper mode, and one of the brokers acts as
         the controller. See :attr:`zookeeper_connect`. In this mode, ``controllers`` is the number of controllers to add when migrating to
         KRaft.
@@ -95,6 +97,7 @@ class Lab(LocalCluster):
         capture_mb: float = CAPTURE_MB,
         record: str | os.PathLike[str] | None = None,
         record_contents: bool = True,
+        record_output: bool = True,
         zookeeper: int = 0,
         zookeeper_port: int = 0,
         identify_processes: bool = True,
@@ -131,9 +134,10 @@ class Lab(LocalCluster):
         if isinstance(kafka_version, float):
             raise HostError(translatable('Pass kafka_version as a string, such as "3.9". As a number, 3.10 would be read as 3.1.'))
         check_types(HostError, bool, kafka_defaults=kafka_defaults, remove_exited_members=remove_exited_members)
-        check_types(HostError, bool, wait_at_breakpoints=wait_at_breakpoints, fast=fast)
+        check_types(HostError, bool, wait_at_breakpoints=wait_at_breakpoints, fast=fast, record_output=record_output)
         if not compose and (compose_service or compose_root or kafka_defaults):
             raise HostError(translatable("The arguments compose_service, compose_root and kafka_defaults need compose."))
+        self._memory_record = RecordOptions(path=None, source="Lab", has_contents=record_contents, has_output=record_output)
         options = ClusterOptions(
             brokers=brokers,
             controllers=controllers,
@@ -148,7 +152,7 @@ class Lab(LocalCluster):
             log_dirs=log_dirs,
             secure=secure,
             kafka_version=None if kafka_version is None else str(kafka_version),
-            record=None if record is None else RecordOptions(path=Path(record).absolute(), source="Lab", has_contents=record_contents),
+            record=None if record is None else replace(self._memory_record, path=Path(record).absolute()),
             zookeeper=zookeeper,
             zookeeper_port=zookeeper_port,
             identify_processes=identify_processes,

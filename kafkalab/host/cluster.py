@@ -12,7 +12,8 @@ from kafkalab.client.security import ClusterAccess
 from kafkalab.control.service import ControlService
 from kafkalab.control.startup import start_serving
 from kafkalab.engine.common.endpoints import ListenerReach
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.engine.common.texts import edited, translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.lab.errors import HostError
@@ -71,6 +72,11 @@ class LocalCluster(ResizableCluster, RecordExchange):
     def control_token(self) -> str:
         """The bearer token for the control API, or an empty string if the API is disabled."""
         return "" if self._control is None else self._control.lab.token
+
+    def note_failure(self, title: str, detail: str = "") -> None:
+        """Record that a failure has just occurred, so that the recording opens at this point. Does nothing if recording is off."""
+        secrets = KnownSecrets([self.control_token])
+        super().note_failure(edited(str(title), secrets.mask_values), secrets.mask_values(str(detail)))
 
     @property
     def schema_registry_url(self) -> str:

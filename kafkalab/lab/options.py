@@ -40,6 +40,8 @@ class RecordOptions:
     title: str = ""
     has_contents: bool = True
     """Whether the recording includes record keys, values and headers."""
+    has_output: bool = True
+    """Whether it includes the output and source lines of programs. That also needs ``has_contents``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

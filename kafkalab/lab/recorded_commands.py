@@ -38,6 +38,8 @@ class RecordedCommands(ClusterCommands, ClientFindings):
 
     _record: RecordOptions | None
     _recorder: Recorder | None = None
+    _memory_record = RecordOptions(path=None, source="Lab")
+    """The options for a recording that starts later, in memory."""
 
     def _name_of(self, node_id: int) -> str:
         raise NotImplementedError
@@ -67,6 +69,7 @@ class RecordedCommands(ClusterCommands, ClientFindings):
                 for node in cluster.nodes
             ),
             has_contents=record.has_contents,
+            has_output=record.has_output,
         )
         try:
             self._recorder = Recorder(hub, about, record.path)

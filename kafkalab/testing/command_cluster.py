@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import Final
 
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.runner.cleanup import Cleanup
@@ -16,9 +17,13 @@ from kafkalab.testing.environment import cluster_environment
 
 
 class CommandCluster:
-    """A cluster for running one command. Call :meth:`start`, then call :meth:`launch`, and always finish with :meth:`close`."""
+    """A cluster for running one command. Call :meth:`start`, then call :meth:`launch`, and always finish with :meth:`close`.
 
-    def __init__(self, options: ClusterOptions) -> None:
+    :param secrets: collects the secrets that the commands are given, so that a report can mask them.
+    """
+
+    def __init__(self, options: ClusterOptions, secrets: KnownSecrets | None = None) -> None:
+        self._secrets = secrets or KnownSecrets()
         self.host: Final = ClusterHost(options, has_own_process=True)
         self._is_temporary = options.data_dir is None
         self.cleanup: Final = Cleanup()
@@ -37,7 +42,10 @@ class CommandCluster:
     def launch_of(self, command: Sequence[str], templates: Mapping[str, str]) -> Launch:
         """Return a command with the cluster's addresses in its arguments and its environment."""
         environment = cluster_environment(self.host)
-        return Launch(environment.fill_in(command), {**os.environ, **environment.with_templates(templates)})
+        variables = {**os.environ, **environment.with_templates(templates)}
+        self._secrets.add_variables(variables)
+        self._secrets.add_arguments(command)
+        return Launch(environment.fill_in(command), variables)
 
     def launch(self, options: RunOptions, templates: Mapping[str, str]) -> Runner:
         """Start a command that is reported to the cluster. The caller must close the runner.

@@ -11,6 +11,7 @@ from typing import Final
 import pytest
 
 from kafkalab.analysis.recording.file import SUFFIX, RecordingError
+from kafkalab.analysis.recording.secrets import own_secrets
 from kafkalab.host.api import Lab
 from kafkalab.testing.reusable_lab import ReusableLab
 
@@ -22,7 +23,7 @@ def leave_recording(lab: Lab, item: pytest.Item, call: pytest.CallInfo[None], fi
     """Save the recording of the cluster that a test fixture started. Return the lines to add to the test report."""
     if not isinstance(lab, ReusableLab):
         return []
-    name = re.sub(r"[^A-Za-z0-9_]+", "-", item.name)[:NAME_LENGTH_MAX].strip("-")
+    name = re.sub(r"[^A-Za-z0-9_]+", "-", own_secrets().mask(item.name))[:NAME_LENGTH_MAX].strip("-")
     # Add a checksum to make the file name unique. Tests in different files can have the same name, long names are truncated, and a test can
     # use both cluster fixtures.
     checksum = zlib.crc32(f"{item.nodeid} {fixture}".encode(errors="replace"))

@@ -14,7 +14,6 @@ from kafkalab.host.api import Lab
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.new_topics import NewTopic
 from kafkalab.lab.nodes.node_supervisor import RunState
-from kafkalab.lab.options import RecordOptions
 from kafkalab.lab.queries.state import READY_TIMEOUT_S
 from kafkalab.lab.reset import ClusterReset
 from kafkalab.testing.live_window import LiveWindow
@@ -37,7 +36,7 @@ class ReusableLab(Lab):
         :param is_recorded: keep a recording in memory for :meth:`save_failure`, unless the cluster is already recording to a file.
         """
         if is_recorded and self._record is None:
-            self._record = RecordOptions(path=None, source="pytest")
+            self._record = replace(self._memory_record, source="pytest")
         self.start()
         try:
             # Create these topics up front, because a client that finds no coordinator waits up to a second before retrying.

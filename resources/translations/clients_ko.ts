@@ -689,6 +689,10 @@
       <translation>이 녹화는 키와 값을 제외하고 저장되어 출력이 없습니다.</translation>
     </message>
     <message>
+      <source>This recording was saved without the output of programs.</source>
+      <translation>이 녹화는 프로그램 출력 없이 저장되었습니다.</translation>
+    </message>
+    <message>
       <source>Time</source>
       <translation>시각</translation>
     </message>

@@ -143,8 +143,8 @@
   <context>
     <name>kafkalab/ui/features/recordings/save_dialog.py</name>
     <message>
-      <source>The file always includes names, addresses and changed configs. It never includes passwords.</source>
-      <translation>이름, 주소, 변경된 설정은 항상 파일에 포함됩니다. 비밀번호는 포함되지 않습니다.</translation>
+      <source>The file always includes names, addresses and changed configs. It omits login credentials and sensitive configs.</source>
+      <translation>파일에는 이름, 주소, 변경된 설정이 항상 포함됩니다. 로그인 자격 증명과 민감한 설정은 제외됩니다.</translation>
     </message>
     <message>
       <source>Save recording</source>
@@ -165,6 +165,18 @@
     <message>
       <source>This option also saves the contents of any znodes that you created.</source>
       <translation>직접 만든 znode의 데이터에도 이 옵션이 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>Include the output and source lines of programs</source>
+      <translation>프로그램의 출력과 소스 코드 줄 포함</translation>
+    </message>
+    <message>
+      <source>Output can quote records, so it is saved only together with them.</source>
+      <translation>출력에 레코드 내용이 들어 있을 수 있으므로 레코드와 함께 저장할 때만 포함됩니다.</translation>
+    </message>
+    <message>
+      <source>Recognized passwords and tokens are masked in output and source lines, but others may remain. Records are not masked.</source>
+      <translation>출력과 소스 코드 줄에서 인식된 비밀번호와 토큰은 가려지지만, 인식되지 않은 것은 남을 수 있습니다. 레코드는 가려지지 않습니다.</translation>
     </message>
     <message>
       <source>Recordings</source>

@@ -149,6 +149,8 @@ def test_app_accepts_the_non_terminal_options_of_serve() -> None:
         "--record",
         "--record-contents",
         "--no-record-contents",
+        "--record-output",
+        "--no-record-output",
     }
 
 

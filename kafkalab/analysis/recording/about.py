@@ -53,6 +53,8 @@ class About:
     is_virtual_time: bool = False
     has_contents: bool = True
     """False if the keys, values and headers of records were left out."""
+    has_output: bool = True
+    """False if the output and source lines of programs were left out. They are also missing if ``has_contents`` is false."""
     failure_ms: float | None = None
     view: SavedView | None = None
     schemas: tuple[SchemaSource, ...] = ()

@@ -25,9 +25,10 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSample, StackSampled
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, HeldKey, Level, LevelKey
+from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.ring import IDLE_KIND, RowChunk
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, RuleHit
-from kafkalab.engine.telemetry.runs import OutputPrinted, Run, RunKey
+from kafkalab.engine.telemetry.runs import OutputPrinted, Run
 from kafkalab.engine.telemetry.zookeeper import ZnodeKey, ZnodeLevel
 
 LEFT_OUT: Final = "…"
@@ -47,10 +48,6 @@ def may_contain_record_data(encoded_frames: bytes) -> bool:
     return any(name in encoded_frames for name in _QUOTING)
 
 
-def may_contain_arguments(encoded_frames: bytes) -> bool:
-    return RunKey.__name__.encode() in encoded_frames
-
-
 def frame_without_arguments(frame: RecordedFrame) -> RecordedFrame:
     """Remove the arguments of the user's commands. They can hold passwords, so no recording has them."""
     runs = {key: level for key, level in frame.levels.items() if isinstance(level, Run) and len(level.command) > 1}
@@ -61,15 +58,38 @@ def frame_without_contents(frame: RecordedFrame) -> RecordedFrame:
     """Remove record keys and values from a telemetry frame. They can appear in findings and in requests that are being held by a fault
     rule.
     """
-    events = [_redact_event(event) for event in frame.events if not isinstance(event, OutputPrinted)]
+    frame = frame_without_output(frame)
+    events = [_redact_event(event) for event in frame.events]
     return frame._replace(events=events, levels={key: _level(key, level) for key, level in frame.levels.items()})
 
 
-def _redact_event(event: Event) -> Event:
+def frame_without_output(frame: RecordedFrame) -> RecordedFrame:
+    """Remove what programs have printed, and their source lines. An exception keeps its type and location."""
+    events = [_event_without_output(event) for event in frame.events if not isinstance(event, OutputPrinted)]
+    return frame._replace(events=events, levels={key: _level_without_output(level) for key, level in frame.levels.items()})
+
+
+def _event_without_output(event: Event) -> Event:
     if isinstance(event, ExceptionPrinted):
         return replace(event, exception=_redact_exception(event.exception))
     if isinstance(event, StackSampled):
         return replace(event, sample=_redact_stack(event.sample))
+    if isinstance(event, FailureNoted):
+        # The failure of an exercise quotes the program's exception.
+        return replace(event, title=_redact_text(event.title, "error"))
+    return event
+
+
+def _level_without_output(level: Level | None) -> Level | None:
+    if isinstance(level, FindingsLevel):
+        return replace(level, findings=tuple(each if each.exception is None else _redact_finding(each) for each in level.findings))
+    if isinstance(level, ApplicationSummary):
+        stack = None if level.stack is None else _redact_stack(level.stack)
+        return replace(level, exceptions=tuple(map(_redact_summary, level.exceptions)), stack=stack)
+    return level
+
+
+def _redact_event(event: Event) -> Event:
     if isinstance(event, HeldEnded) and event.outcome == "released":
         return replace(event, detail=_redact_edits(event.detail))
     return replace(event, applied=_redact_rule(event.applied)) if isinstance(event, RuleHit) else event
@@ -78,9 +98,6 @@ def _redact_event(event: Event) -> Event:
 def _level(key: LevelKey, level: Level | None) -> Level | None:
     if isinstance(level, FindingsLevel):
         return FindingsLevel(findings=tuple(map(_redact_finding, level.findings)))
-    if isinstance(level, ApplicationSummary):
-        stack = None if level.stack is None else _redact_stack(level.stack)
-        return replace(level, exceptions=tuple(map(_redact_summary, level.exceptions)), stack=stack)
     if isinstance(level, HeldRequest):
         return replace(level, fields=tuple(field for field in level.fields if RECORD_FIELD not in field.path))
     if isinstance(key, ZnodeKey) and isinstance(level, ZnodeLevel) and level.value:
@@ -108,12 +125,15 @@ def _redact_stack(sample: StackSample) -> StackSample:
     return sample._replace(location=sample.location._replace(source=()), text="")
 
 
-def _redact_text(text: str) -> str:
+def _redact_text(text: str, placeholder: str = "key") -> str:
     if not isinstance(text, Translatable) or text.values is None:
         return text
     values = text.values.items()
     return text.format(
-        **{name: LEFT_OUT if name == "key" else _redact_text(value) if isinstance(value, str) else value for name, value in values}
+        **{
+            name: LEFT_OUT if name == placeholder else _redact_text(value, placeholder) if isinstance(value, str) else value
+            for name, value in values
+        }
     )
 
 

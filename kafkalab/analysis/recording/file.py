@@ -23,10 +23,10 @@ from kafkalab.analysis.recording.contents import (
     chunk_without_contents,
     frame_without_arguments,
     frame_without_contents,
-    may_contain_arguments,
+    frame_without_output,
     may_contain_record_data,
 )
-from kafkalab.analysis.recording.frames import MALFORMED, TIME_MAX_MS, decode_frames, encode_frame, join_frames
+from kafkalab.analysis.recording.frames import MALFORMED, TIME_MAX_MS, RecordedFrame, decode_frames, edit_frames, encode_frame, join_frames
 from kafkalab.analysis.recording.memory_budget import MemoryBudget
 from kafkalab.analysis.recording.recording import UNPACKED_BYTES_KEPT_MAX, Recording
 from kafkalab.analysis.recording.requests import (
@@ -39,6 +39,8 @@ from kafkalab.analysis.recording.requests import (
     still_waiting,
     storable_chunk,
 )
+from kafkalab.analysis.recording.secrets import QUOTING_PROGRAMS, frame_without_secrets, own_secrets
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.shell_lines import shell_line
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.whole_file import whole_file
@@ -119,14 +121,20 @@ def _format_of(file: IO[bytes]) -> int | None:
 # --- writing ---------------------------------------------------------------------------------------
 
 
-def save_recording(path: Path, recording: Recording, requests: RingUpdate | None = None, *, contents: bool = True) -> None:
-    """Write a recording file atomically.
+def save_recording(
+    path: Path, recording: Recording, requests: RingUpdate | None = None, *, contents: bool = True, output: bool = True
+) -> None:
+    """Write a recording file atomically, and mask the secrets that are recognized.
 
     :param requests: the cluster's captured requests. If None, the requests that were loaded with the recording are used.
-    :param contents: if False, omit record keys, values and headers, their schemas, and the data in user znodes.
+    :param contents: if False, omit record keys, values and headers, their schemas, and the data in user znodes. This omits output too.
+    :param output: if False, omit what programs have printed, and their source lines.
     :raises RecordingError: if the file cannot be written, or the path is an existing file that is not a recording.
     """
-    about = replace(recording.about, has_contents=contents and recording.about.has_contents)
+    contents = contents and recording.about.has_contents
+    output = output and recording.about.has_output
+    secrets = own_secrets()
+    about = replace(recording.about, has_contents=contents, has_output=output)
     if not contents:
         about = replace(about, schemas=())
     if about.view is not None and not contents:
@@ -134,7 +142,7 @@ def save_recording(path: Path, recording: Recording, requests: RingUpdate | None
     requests = requests or recording.requests
     with new_file(path, about) as file:
         for block in recording.copy().take_blocks():
-            write_block(file, storable(block, recording.layouts, contents=contents))
+            write_block(file, storable(block, recording.layouts, contents=contents, output=output, secrets=secrets))
         if requests is not None:
             taken, left = fair_share(requests.finished, REQUESTS_BYTES)
             chunks = [*(chunk for _, _, chunk in taken), *still_waiting(requests)]
@@ -186,20 +194,29 @@ def about_block(about: About) -> Block:
     """Build the block that holds a recording's metadata. If a file has several metadata blocks, the last block wins."""
     # Convert the title to a plain ``str`` that can be encoded as UTF-8. A title from the command line may contain invalid characters, and a
     # cluster name from the UI may be a translatable string.
-    title = about.title.encode(errors="replace").decode()
+    title = own_secrets().mask(about.title).encode(errors="replace").decode()
     return make_block(BlockKind.ABOUT, msgspec.msgpack.encode(replace(about, title=title)))
 
 
-def storable(block: Block, layouts: Layouts | None, *, contents: bool) -> Block:
-    """Re-encode a block of telemetry frames in the format that this KafkaLab version uses. Record contents are removed unless ``contents``
-    is true.
+def storable(block: Block, layouts: Layouts | None, *, contents: bool, output: bool = True, secrets: KnownSecrets | None = None) -> Block:
+    """Return a block of frames as a file may have it: in this version's layouts, without arguments, and with secrets masked.
+
+    :param secrets: pass the same object for all blocks of a file, because a block can quote a value that an earlier one marks.
     """
+    known = secrets or KnownSecrets()
+
+    def clean(frame: RecordedFrame) -> RecordedFrame:
+        frame = frame_without_secrets(frame_without_arguments(frame), known)
+        if not contents:
+            return frame_without_contents(frame)
+        return frame if output else frame_without_output(frame)
+
     data = block.unpack()
-    if layouts is None and not may_contain_arguments(data) and (contents or not may_contain_record_data(data)):
-        return block
-    frames = map(frame_without_arguments, decode_frames(data, layouts, -math.inf, math.inf))
-    encoded = [encode_frame(frame if contents else frame_without_contents(frame)) for frame in frames]
-    return make_block(block.kind, join_frames(encoded), block.first_ms, block.last_ms)
+    if layouts is None and (contents or not may_contain_record_data(data)):
+        cleaned = edit_frames(data, QUOTING_PROGRAMS, clean)
+    else:
+        cleaned = join_frames([encode_frame(clean(frame)) for frame in decode_frames(data, layouts, -math.inf, math.inf)])
+    return block if cleaned == data else make_block(block.kind, cleaned, block.first_ms, block.last_ms)
 
 
 def write_requests(file: IO[bytes], requests: StoredRequests, *, contents: bool) -> int:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import logging
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from contextlib import suppress
 from functools import cache, lru_cache
 from types import GenericAlias
@@ -72,6 +72,7 @@ def _build_text(data: bytes | memoryview) -> str:
 _remembered_text: Final = lru_cache(maxsize=2_048)(_build_text)
 _ENCODER: Final = Encoder(enc_hook=_plain)
 _PLAIN: Final = Decoder(ext_hook=_decode_text)
+_FRAME: Final = Decoder(_StoredFrame)
 _FRAMES: Final = Decoder(list[_StoredFrame])
 
 
@@ -119,20 +120,45 @@ def decode_frames(
         return
     for stored in frames:
         if after_ms < stored.at_ms <= until_ms:
-            events = [
-                event
-                for name, raw in stored.events
-                if name in EVENTS
-                for event in _convert_items([_parse(raw)], EVENTS[name], layouts)
-                if 0 <= event.at_ms <= TIME_MAX_MS
+            yield _decode(stored, stored.levels if with_levels else (), layouts)
+
+
+def edit_frames(data: bytes, names: Set[str], edit: Callable[[RecordedFrame], RecordedFrame]) -> bytes:
+    """Edit the frames that have an event or a key of the named classes. The frames must use the current layouts.
+
+    ``edit`` gets only the gauges of those keys. The others make up most of a recording, and are copied without being decoded.
+    """
+    try:
+        frames = _FRAMES.decode(data)
+    except MALFORMED:
+        return join_frames(())
+    for stored in frames:
+        named = [(name, raw) for name, raw in stored.levels if name in names]
+        if named or any(name in names for name, _ in stored.events):
+            edited = _FRAME.decode(encode_frame(edit(_decode(stored, named, None))))
+            replacements = dict(edited.levels)
+            stored.events = edited.events
+            stored.levels = [
+                (name, replacements.get(name, raw)) for name, raw in stored.levels if name in replacements or name not in names
             ]
-            levels: dict[LevelKey, Level | None] = {}
-            for name, raw in stored.levels if with_levels else ():
-                if name in LEVELS_BY_KEY:
-                    # A key's ``kind`` must match its class, because other code uses ``kind`` to determine the type of the value.
-                    kind = KEYS[name]._field_defaults["kind"]
-                    levels.update([item for item in _items(name, raw, layouts) if item[0].kind == kind])
-            yield RecordedFrame(events, levels, stored.dropped, stored.at_ms)
+    return _ENCODER.encode(frames)
+
+
+def _decode(stored: _StoredFrame, stored_levels: Sequence[tuple[str, msgspec.Raw]], layouts: Layouts | None) -> RecordedFrame:
+    events = [
+        event
+        for name, raw in stored.events
+        if name in EVENTS
+        for event in _convert_items([_parse(raw)], EVENTS[name], layouts)
+        if 0 <= event.at_ms <= TIME_MAX_MS
+    ]
+    levels: dict[LevelKey, Level | None] = {}
+    for name, raw in stored_levels:
+        if name in LEVELS_BY_KEY:
+            # A key's ``kind`` must match its class, because other code uses ``kind`` to determine the type of the value.
+            kind = KEYS[name]._field_defaults["kind"]
+            levels.update([item for item in _items(name, raw, layouts) if item[0].kind == kind])
+    return RecordedFrame(events, levels, stored.dropped, stored.at_ms)
 
 
 def _items(name: str, raw: msgspec.Raw, layouts: Layouts | None) -> list[Any]:

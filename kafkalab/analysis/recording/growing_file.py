@@ -23,6 +23,7 @@ from kafkalab.analysis.recording.file import (
 )
 from kafkalab.analysis.recording.recording import SIZE_MB, UNPACKED_BYTES_KEPT_MAX
 from kafkalab.analysis.recording.requests import REQUESTS_BYTES, StoredRequests, fair_share, rows_in, still_waiting, stored_in
+from kafkalab.analysis.recording.secrets import own_secrets
 from kafkalab.engine.common.whole_file import whole_file
 from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, ConnectionMatch, Cursor, RequestRing, add_topic_name
 
@@ -41,12 +42,13 @@ class GrowingFile:
 
     All methods raise :class:`~kafkalab.analysis.recording.file.RecordingError` if writing fails. Call :meth:`abandon` in that case.
 
-    :param about: the recording metadata. Its ``has_contents`` field determines whether record keys and values are written.
+    :param about: the recording metadata. Its ``has_contents`` and ``has_output`` fields determine what is written.
     """
 
     def __init__(self, path: Path, about: About, size_mb: float = SIZE_MB) -> None:
         self._path = path.absolute()
         self._about = about
+        self._secrets = own_secrets()
         self._bound_bytes = size_mb * 1_000_000
         self._history_share = 0.0
         self._requests_bytes = 0
@@ -71,7 +73,7 @@ class GrowingFile:
         """Append telemetry frames and newly captured requests to the file, and flush it to the OS."""
         with wrap_write_errors(self._path):
             for block in blocks:
-                block = storable(block, None, contents=self._about.has_contents)
+                block = storable(block, None, contents=self._about.has_contents, output=self._about.has_output, secrets=self._secrets)
                 write_block(self._file, block)
                 self._history_share += self._fraction_of_limit(block)
             if ring is not None:

@@ -60,7 +60,7 @@ from kafkalab.lab.nodes.process_runner import ProcessRunner
 from kafkalab.lab.nodes.rule_control import RuleControl
 from kafkalab.lab.nodes.runner import RunnerFactory
 from kafkalab.lab.nodes.starvation import watch_for_starvation
-from kafkalab.lab.options import ClusterOptions, RecordOptions
+from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.plan.access import AccessSetup
 from kafkalab.lab.plan.layout import (
     BROKER,
@@ -260,7 +260,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         with self._supervisor.changed:
             cluster = self._planned()
             if self._recorder is None and not self._closed:
-                self._record = RecordOptions(path=None, source="Lab")
+                self._record = self._memory_record
                 self._start_recording(self._record, self.hub, cluster)
 
     def close(self) -> None:

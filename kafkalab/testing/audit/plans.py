@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.testing.audit.comparison import Expectation, Reference
 from kafkalab.testing.audit.faults import AnyFault
@@ -45,6 +46,8 @@ class AuditSetup:
     jobs: int = 1
     given_names: Mapping[str, str] = field(default_factory=dict)
     """The names by which the user selected the faults, keyed by their current names."""
+    secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
+    """The secrets that the program was given. JSON and JUnit reports mask them."""
 
     def given_name(self, fault_name: str) -> str:
         """Return the user's name for a fault. The user's scripts compare ``KAFKALAB_AUDIT_CASE`` with it."""

@@ -12,7 +12,9 @@ from typing import Any, Final
 
 from kafkalab.analysis.applications.wording import write_line
 from kafkalab.analysis.junit import JUnitCase, Outcome, junit_xml, printable_lines
+from kafkalab.analysis.masking import masked
 from kafkalab.analysis.recording.file import open_command_line
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.testing.audit.faults import FORMER_NAMES
@@ -45,6 +47,8 @@ class Report:
     """Explains why the audit has no overall result: it stopped early, could not compare records, or found no applicable fault. Empty if
     there is a result.
     """
+    secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
+    """The secrets that the program was given. JSON and JUnit reports mask them."""
 
     def count(self, verdict: AuditVerdict) -> int:
         return sum(case.verdict is verdict for case in self.cases)
@@ -92,6 +96,7 @@ def closing_lines(report: Report, named_faults: Collection[str]) -> Iterator[str
 
 def as_json(report: Report) -> str:
     """Format the report as JSON."""
+    report = masked(report, report.secrets)
     whole = {
         "format": JSON_FORMAT,
         "command": list(report.command),
@@ -106,6 +111,7 @@ def as_junit(report: Report) -> str:
     """Format the report as JUnit XML, with one test case per audit case. If the audit itself ended with an error, an additional test case
     reports that error.
     """
+    report = masked(report, report.secrets)
     cases = [_junit_case(case) for case in report.cases]
     if report.error:
         cases.append(JUnitCase(name="audit", outcome="error", message=report.error))

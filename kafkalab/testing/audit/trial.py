@@ -31,7 +31,7 @@ def run_once(setup: AuditSetup, plan: TrialPlan | None, interrupted: threading.E
     :raises ResetFailed: if the --reset command fails.
     :raises Interrupted: if the interrupt event is set.
     """
-    with closing(CommandCluster(setup.options)) as cluster:
+    with closing(CommandCluster(setup.options, setup.secrets)) as cluster:
         cluster_started_ms = now_ms()
         cluster.start()
         templates = {

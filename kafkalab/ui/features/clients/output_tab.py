@@ -70,6 +70,8 @@ class OutputTab(RosterPage):
         self._empty = EmptyState(tr("What the program prints appears here."))
         if (recording := context.player.history.recording) is not None and not recording.about.has_contents:
             self._empty.set_sentence(tr("This recording was saved without keys and values, so it has no output."))
+        elif recording is not None and not recording.about.has_output:
+            self._empty.set_sentence(tr("This recording was saved without the output of programs."))
         self._column.addWidget(self._body)
         self._column.addWidget(self._empty)
         self.view.verticalScrollBar().valueChanged.connect(self._scrolled)

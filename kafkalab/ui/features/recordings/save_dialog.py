@@ -1,4 +1,4 @@
-"""Asks where to save the recording and whether to include record contents, then writes the file in the background."""
+"""Asks where to save the recording and what to include, then writes the file in the background."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class SaveDialog(FormDialog):
     """The dialog for saving a recording. The file includes everything recorded up to the moment the user chooses a file name."""
 
     def __init__(self, context: WindowContext) -> None:
-        note = tr("The file always includes names, addresses and changed configs. It never includes passwords.")
+        note = tr("The file always includes names, addresses and changed configs. It omits login credentials and sensitive configs.")
         super().__init__(context.window, tr("Save recording"), tr("Save…"), note)
         self._context = context
         history = context.player.history
@@ -47,16 +47,39 @@ class SaveDialog(FormDialog):
         self.form.addRow(self.contents)
         if context.cluster.zookeepers:
             self.form.addRow(label(tr("This option also saves the contents of any znodes that you created."), wrap=True))
+        self._has_output = history.recording.about.has_output
+        self._wants_output = True
+        self.output = QCheckBox(tr("Include the output and source lines of programs"))
+        self.output.setToolTip(tr("Output can quote records, so it is saved only together with them."))
+        self.output.toggled.connect(self._choose_output)
+        self.form.addRow(self.output)
+        warning = tr(
+            "Recognized passwords and tokens are masked in output and source lines, but others may remain. Records are not masked."
+        )
+        self.form.addRow(label(warning, "muted", wrap=True))
+        self.contents.toggled.connect(self._offer_output)
+        self._offer_output()
+
+    def _choose_output(self, is_checked: bool) -> None:
+        if self.output.isEnabled():
+            self._wants_output = is_checked
+
+    def _offer_output(self) -> None:
+        is_possible = self._has_output and self.contents.isChecked()
+        self.output.setEnabled(is_possible)
+        self.output.setChecked(is_possible and self._wants_output)
 
     def execute(self, asked: object) -> None:
-        context, contents = self._context, self.contents.isChecked()
+        context = self._context
+        contents = self.contents.isChecked()
+        output = self.output.isChecked()
         stamp = format_date(context.player.history.end_ms)[:16].replace(" ", "-").replace(":", "")
         self.accept()
         filters = tr("Recordings") + f" (*{SUFFIX})"
-        ask_path(context.window, f"recording-{stamp}{SUFFIX}", filters, lambda path: save(context, path, contents=contents))
+        ask_path(context.window, f"recording-{stamp}{SUFFIX}", filters, lambda path: save(context, path, contents=contents, output=output))
 
 
-def save(context: WindowContext, path: Path, *, contents: bool) -> None:
+def save(context: WindowContext, path: Path, *, contents: bool, output: bool = True) -> None:
     """Save a snapshot of the current recording to ``path``."""
     history, gateway = context.player.history, context.gateway
     assert history.recording is not None
@@ -90,7 +113,7 @@ def save(context: WindowContext, path: Path, *, contents: bool) -> None:
                 recording.about = replace(recording.about, schemas=needed_schemas(captured.all_rows(), SchemaRegistry(registry)))
             except FormatError as error:
                 failure = str(error)
-        save_recording(path, recording, requests, contents=contents)
+        save_recording(path, recording, requests, contents=contents, output=output)
         return failure
 
     def report(failure: str) -> None:

@@ -7,10 +7,12 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 
+from kafkalab.analysis.masking import add_marked
+from kafkalab.analysis.recording.secrets import own_secrets
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.sharing.narration import lines_of
-from kafkalab.ui.features.sharing.story import Frame, Story
+from kafkalab.ui.features.sharing.story import Frame, Moment, Story
 from kafkalab.ui.features.sharing.web_page import WebPage
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
@@ -33,6 +35,7 @@ class PageExport(QObject):
         self._frames = story.frames
         self._path = path
         self._stills = flow.stills(story.topics, has_contents=story.has_contents)
+        self._secrets = own_secrets()
         self._page = WebPage(story.title, context.theme)
         self._drawn = 0
         self._job: Job | None = None
@@ -64,9 +67,18 @@ class PageExport(QObject):
             # A full history drops its oldest part while the cluster runs.
             self.failed.emit(tr("{time} is outside the recording's time range.").format(time=format_clock_second(moment.at_ms)))
             return
-        self._page.add(moment.at_ms, Still(self._stills.draw(moment.at_ms), frame.caption), lines_of(moment, history.live))
+        self._add_secrets(moment)
+        still = Still(self._stills.draw(moment.at_ms), self._secrets.mask(frame.caption))
+        self._page.add(moment.at_ms, still, [self._secrets.mask(line) for line in lines_of(moment, history.live)])
         self._drawn += 1
         self._continue()
+
+    def _add_secrets(self, moment: Moment) -> None:
+        """Add the secrets in the exceptions that a frame can quote."""
+        with self._context.player.peek(moment.at_ms):
+            cluster = self._context.cluster
+            summaries = [application.summary for application in cluster.applications.values()]
+            add_marked((moment.events, cluster.findings, summaries), self._secrets)
 
     def _write(self, job: Job) -> None:
         content = self._page.html().encode()

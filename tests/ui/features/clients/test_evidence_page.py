@@ -7,7 +7,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
+from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.engine.common.passwords import MASK
 from kafkalab.engine.telemetry.applications import ApplicationKey
+from kafkalab.engine.telemetry.secret_marks import marked
+from kafkalab.ui.features.recordings import save_dialog
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.shell.parts.stage import CLIENT
 from kafkalab.ui.shell.parts.tab_row import TabLabel, _entries
@@ -18,7 +22,9 @@ from tests.support.window.clicks import click
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.run_samples import TRACEBACK, exception_printed, printed, run, summary
 from tests.ui.features.clients.test_evidence import CAUSE, EXITED, levels
+from tests.ui.features.sharing.test_export import WAIT_MS, export, open_dialog, with_all_frames
 from tests.ui.window.test_main_window import NotingHost
+from tests.unit.analysis.recording.samples import content_of
 
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
 
@@ -100,6 +106,40 @@ def test_the_page_follows_its_run_to_the_connected_application(page):
 def test_all_tabs_of_an_application_fit_in_the_tab_bar(page):
     context, _ = page
     assert len(_entries([TabLabel(CLIENT, key, key) for key in context.stage.tabs[CLIENT]])) <= 6
+
+
+def crash_with_secret(send) -> None:
+    exception = marked(CAUSE.latest._replace(message="denied for made-up-value"), KnownSecrets(["made-up-value"]))
+    send(levels(CAUSE._replace(latest=exception), **EXITED))
+
+
+def test_a_web_page_masks_a_secret_that_the_window_shows(page, qtbot, tmp_path):
+    context, send = page
+    crash_with_secret(send)
+    flow = show_flow(context, context.cluster.user_topics[0].name)
+    dialog = open_dialog(context.window)
+    dialog.contents.setChecked(True)
+    exported = export(qtbot, with_all_frames(dialog), tmp_path / "page.html")
+    assert f"denied for {MASK}" in exported.captions[-1]
+    assert "made-up" not in (tmp_path / "page.html").read_text("utf-8")
+    assert "made-up-value" in flow.caption
+
+
+@pytest.mark.parametrize("has_output", [True, False])
+def test_the_save_dialog_masks_or_omits_output(page, qtbot, tmp_path, monkeypatch, has_output):
+    context, send = page
+    crash_with_secret(send)
+    path = tmp_path / "saved.kafkalab"
+    monkeypatch.setattr(save_dialog, "ask_path", lambda window, name, filters, save: save(path))
+    dialog = save_dialog.SaveDialog(context)
+    dialog.output.setChecked(has_output)
+    dialog.contents.click()
+    assert not dialog.output.isChecked()
+    dialog.contents.click()
+    dialog.execute(None)
+    qtbot.waitUntil(path.exists, timeout=WAIT_MS)
+    assert b"made-up" not in content_of(path)
+    assert (b"reserved A" in content_of(path)) is has_output
 
 
 def test_a_web_page_without_contents_has_no_message(page):

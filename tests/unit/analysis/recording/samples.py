@@ -18,6 +18,7 @@ from kafkalab.analysis.recording.recording import Recording
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.telemetry.evidence import SecretMark
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
 from kafkalab.engine.telemetry.runs import Run
 
@@ -38,6 +39,9 @@ def sample(described: inspect.Type) -> Any:
         case inspect.DataclassType() | inspect.NamedTupleType():
             is_key = described.cls in KEYS.values()
             return described.cls(**{field.name: sample(field.type) for field in described.fields if not (is_key and field.name == "kind")})
+        case inspect.VarTupleType() if described.item_type == type_of(SecretMark):
+            # A file has no marks, which would give away the lengths of secrets.
+            return ()
         case inspect.VarTupleType():
             return (sample(described.item_type),) * 2
         case inspect.FrozenSetType():
@@ -82,6 +86,10 @@ def rows_of(recording: Recording) -> list[Row]:
 
 def blocks_of(path: Path) -> list[Block]:
     return list(read_blocks(io.BytesIO(path.read_bytes().removeprefix(FIRST_LINE))))
+
+
+def content_of(path: Path) -> bytes:
+    return b"".join(block.unpack() for block in blocks_of(path))
 
 
 def last_levels(recording: Recording) -> dict[Any, Any]:
