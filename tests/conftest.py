@@ -23,6 +23,8 @@ os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 os.environ["PYTEST_ADDOPTS"] = os.environ.get("PYTEST_ADDOPTS", "") + " -p no:schemathesis"
 # Tests expect English text, including from child processes, regardless of the system locale.
 os.environ["LANGUAGE"] = "en"
+# Without a terminal, the app would run the developer's shell profile.
+os.environ.pop("SHELL", None)
 # Make a misspelled message key fail the test. The environment variable is for child processes. The current process may have imported the
 # codec already.
 os.environ["KAFKALAB_CHECK_MESSAGES"] = "1"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 import tempfile
 from collections.abc import Sequence
@@ -10,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.lab.processes.child_process import ChildProcess
+from kafkalab.lab.processes.login_shell import tool_environment
 from kafkalab.lab.processes.process_tree import ProcessTree
 
 
@@ -31,7 +31,7 @@ class JavaWorkspace:
 
         :raises OSError: if the JVM cannot be started.
         """
-        tree = ProcessTree(command, os.environ, output, folder)
+        tree = ProcessTree(command, tool_environment(), output, folder)
         self._reaper.call("watch", targets=[tree.target])
         return tree
 

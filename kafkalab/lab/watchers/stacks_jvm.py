@@ -23,6 +23,7 @@ import psutil
 from kafkalab.analysis.stacks.choice import choose_sample
 from kafkalab.analysis.stacks.java_threads import read_thread_dump
 from kafkalab.engine.telemetry.evidence import StackSample
+from kafkalab.lab.processes.login_shell import tool_environment
 from kafkalab.lab.runs.sources import Sources
 
 SAMPLE_INTERVAL_S: Final = 1.0
@@ -119,12 +120,16 @@ def _needs_signal(pid: int) -> bool:
 
 
 def _jcmd_candidates(java: Path) -> Iterator[Path]:
-    directories = [java.parent]
-    if home := os.environ.get("JAVA_HOME", "").strip('"'):
-        directories.append(Path(home, "bin"))
-    directories += map(Path, os.get_exec_path())
     name = "jcmd.exe" if os.name == "nt" else "jcmd"
-    return (directory / name for directory in directories if directory.is_absolute())
+    return (directory / name for directory in _jdk_directories(java) if directory.is_absolute())
+
+
+def _jdk_directories(java: Path) -> Iterator[Path]:
+    yield java.parent
+    environment = tool_environment()
+    if home := environment.get("JAVA_HOME", "").strip('"'):
+        yield Path(home, "bin")
+    yield from map(Path, os.get_exec_path(environment))
 
 
 def _is_trusted(jcmd: Path) -> bool:

@@ -16,6 +16,7 @@ from pathlib import PurePosixPath, PureWindowsPath
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.lab.processes.login_shell import tool_environment
 
 _SOURCE_SUFFIXES: Final = frozenset(
     {".py", ".pyw", ".java", ".kt", ".scala", ".groovy", ".clj", ".js", ".mjs", ".cjs", ".jsx", ".ts", ".mts", ".cts", ".tsx", ".go"}
@@ -46,7 +47,7 @@ class NoEditorError(Exception):
 
 def find_program(name: str) -> str | None:
     """Return a program's absolute path. Unlike Windows, this never chooses a program in the current directory."""
-    directories = [*os.get_exec_path(), *(_MACOS_DIRECTORIES if sys.platform == "darwin" else ())]
+    directories = [*os.get_exec_path(tool_environment()), *(_MACOS_DIRECTORIES if sys.platform == "darwin" else ())]
     candidates = (os.path.join(directory, name) for directory in directories)
     suffixes = ("", ".exe", ".cmd", ".bat") if sys.platform == "win32" else ("",)
     for candidate in filter(os.path.isabs, candidates):

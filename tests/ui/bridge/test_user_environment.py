@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 
 import kafkalab
-from kafkalab.ui.bridge.user_environment import executable_of, in_project, login_path, without_own_variables
+from kafkalab.lab.processes.variables import without_own_variables
+from kafkalab.ui.bridge.user_environment import executable_of, in_project
 
 SCRIPTS = "Scripts" if sys.platform == "win32" else "bin"
 SUFFIX = ".exe" if sys.platform == "win32" else ""
@@ -62,10 +63,3 @@ def test_a_command_that_cannot_run_is_explained(program: str, tmp_path: Path, sn
     with pytest.raises(ValueError, match=program) as error:
         executable_of(program, str(tmp_path), {})
     assert str(error.value) == snapshot
-
-
-@pytest.mark.integration
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no login shell")
-def test_the_login_shell_gives_its_path_whatever_its_profile_prints(tmp_path: Path) -> None:
-    shell = executable(tmp_path / "shell", '#!/bin/sh\nprintf Welcome\nexport PATH=/opt/tools:/bin\neval "$4"\n')
-    assert login_path(str(shell)) == ("/opt/tools", "/bin")

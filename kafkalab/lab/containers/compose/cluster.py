@@ -43,6 +43,7 @@ from kafkalab.lab.plan.layout import BROKER, CONTROLLER, FIRST_CONTROLLER_ID, ch
 from kafkalab.lab.plan.listeners import ADVERTISED, LISTENER_KEYS, LISTENERS, endpoints_in, listener_prefix
 from kafkalab.lab.plan.nodes import NODE_ID_MAX, NodeOptions, unused_ids
 from kafkalab.lab.plan.settings import node_settings
+from kafkalab.lab.processes.login_shell import tool_environment
 
 FIRST_GENERATED_ID: Final = 1001
 """The first broker id that Kafka generates in ZooKeeper mode for brokers that have no configured id."""
@@ -90,7 +91,7 @@ def read_compose(
     *,
     service: str | None = None,
     env_files: Sequence[Path] = (),
-    environment: Mapping[str, str] = os.environ,
+    environment: Mapping[str, str] | None = None,
     root: Path | None = None,
     kafka_defaults: bool = False,
     extra_defaults: Mapping[str, str] = MappingProxyType({}),
@@ -111,6 +112,7 @@ def read_compose(
     :raises ConfigError: if a file is invalid or does not define a cluster that KafkaLab can start.
     :raises HostError: if the resulting options are invalid.
     """
+    environment = tool_environment() if environment is None else environment
     options, report = given or ClusterOptions(), Report()
     if keys := sorted(LISTENER_KEYS & options.config.keys()):
         raise ComposeError(f"The Compose file defines the listeners. Instead of {keys[0]}, use --port, --host or --advertised-host.")
@@ -192,11 +194,12 @@ def _replaced_nodes(
         yield ReplacedNode(node_id, server, [ContainerListener(ZOOKEEPER_LISTENER, port, (server.name, port))])
 
 
-def read_access(options: ClusterOptions, source: ComposeSource, environment: Mapping[str, str] = os.environ) -> AccessSetup:
+def read_access(options: ClusterOptions, source: ComposeSource, environment: Mapping[str, str] | None = None) -> AccessSetup:
     """Read the secrets, users and ACLs of a saved cluster from its Compose project again.
 
     :raises HostError: if the project can no longer provide them.
     """
+    environment = tool_environment() if environment is None else environment
     report, root = Report(), None if source.root is None else Path(source.root)
     given = {key: value for key, value in options.config.items() if key not in LISTENER_KEYS}
     try:

@@ -19,6 +19,7 @@ from kafkalab.lab.containers.docker.project_options import ProjectOptions
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.plan.own_addresses import is_own_address
 from kafkalab.lab.processes.executables import find_executable
+from kafkalab.lab.processes.login_shell import tool_environment
 
 COMPOSE_VERSION_MIN: Final = (2, 24, 4)
 """The first release that understands ``!override``."""
@@ -57,9 +58,9 @@ def engine_ms(time: str) -> float:
 
 def docker_environment() -> dict[str, str]:
     """The environment for Docker's commands."""
-    environment = dict(os.environ)
+    environment = dict(tool_environment())
     if sys.platform == "darwin":
-        environment["PATH"] = os.pathsep.join([*os.get_exec_path(), *map(os.path.expanduser, _MACOS_PATH)])
+        environment["PATH"] = os.pathsep.join([*os.get_exec_path(environment), *map(os.path.expanduser, _MACOS_PATH)])
     return environment
 
 

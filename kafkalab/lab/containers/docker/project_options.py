@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from kafkalab.lab.containers.compose.project import Project, find_files, read_project
+from kafkalab.lab.processes.login_shell import tool_environment
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,8 +30,8 @@ class ProjectOptions:
         :raises ConfigError: if there is no Compose file.
         """
         start = Path(os.path.abspath(self.directory or os.curdir))
-        env_files = self.env_files or tuple(Path(name) for name in os.environ.get("COMPOSE_ENV_FILES", "").split(",") if name)
-        files = _absolute(self.files or find_files(start, env_files, os.environ))
+        env_files = self.env_files or tuple(Path(name) for name in tool_environment().get("COMPOSE_ENV_FILES", "").split(",") if name)
+        files = _absolute(self.files or find_files(start, env_files, tool_environment()))
         if not (self.files or env_files or self.directory) and files[0].parent != start:
             env_files = _both_env_files(start, files[0].parent)
         return replace(self, files=files, env_files=_absolute(env_files), directory=start if self.directory else None)
@@ -60,7 +61,7 @@ class ProjectOptions:
             project = self.read()
             profiles = project.profiles.union(*(service.profiles for service in project.services if service.name in services))
         given = {"COMPOSE_PROFILES": ",".join(sorted(profiles)), "COMPOSE_PROJECT_NAME": self.name}
-        environment = {**os.environ, **{name: value for name, value in given.items() if value}}
+        environment = {**tool_environment(), **{name: value for name, value in given.items() if value}}
         return {"env_files": self.env_files, "environment": environment, "directory": self.directory}
 
 
@@ -70,6 +71,6 @@ def _absolute(paths: Sequence[Path]) -> tuple[Path, ...]:
 
 def _both_env_files(working_directory: Path, project_directory: Path) -> tuple[Path, ...]:
     """Without ``-f``, the working directory's ``.env`` overrides the project's (/compose/how-tos/environment-variables)."""
-    if os.environ.get("COMPOSE_DISABLE_ENV_FILE", "").lower() in ("1", "t", "true") or not (working_directory / ".env").is_file():
+    if tool_environment().get("COMPOSE_DISABLE_ENV_FILE", "").lower() in ("1", "t", "true") or not (working_directory / ".env").is_file():
         return ()
     return tuple(filter(Path.is_file, [project_directory / ".env", working_directory / ".env"]))

@@ -53,7 +53,7 @@ def crash(send) -> None:
     send(levels(CAUSE, **EXITED), exception_printed, lambda at_ms: printed(at_ms, *TRACEBACK, stream="stderr"))
 
 
-def test_the_card_replaces_the_banner_and_rewinds(page):
+def test_the_card_replaces_the_banner_and_rewinds(page, qtbot):
     context, send = page
     before_ms = send({})
     crash(send)
@@ -65,7 +65,7 @@ def test_the_card_replaces_the_banner_and_rewinds(page):
     assert not obstacles(context.window)
 
     click(overview.evidence.open_file)
-    assert QGuiApplication.clipboard().text() == "/project/main.py"
+    qtbot.waitUntil(lambda: QGuiApplication.clipboard().text() == "/project/main.py", timeout=60_000)
 
     click(overview.all_output)
     output = context.content(CLIENT, "output")

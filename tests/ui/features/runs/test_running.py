@@ -13,6 +13,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
+from kafkalab.analysis.remembered import RememberedRun
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.lab.data_dir.project_file import FILE_NAME
 from kafkalab.lab.options import ClusterOptions
@@ -62,8 +63,7 @@ subprocess.run([sys.executable, {NAME!r}])
 
 
 @pytest.fixture(autouse=True)
-def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.delenv("SHELL", raising=False)
+def project(tmp_path: Path) -> Path:
     (tmp_path / NAME).write_text(CONSUMER)
     return tmp_path
 
@@ -273,6 +273,15 @@ def test_commands_are_stopped_with_the_app_and_remembered(qapp: QApplication, pr
     stored["runs"][0]["variables"] = [["PYTHONSTARTUP", "other.py"]]
     file.write_text(json.dumps(stored))
     use_program(options, project, see_edited)
+
+
+def test_editing_a_command_keeps_its_saved_values(live: LiveWindow, project: Path) -> None:
+    variables = (("NOTE", "1 # saved with its comment"), ("QUOTED", '"a" # b'), ("LITERAL", r"$HOME\new"))
+    dialog = RunDialog(live.context, RememberedRun(command=(sys.executable, NAME), directory=str(project), variables=variables))
+    dialog.variables.appendPlainText("PASTED=2 # a comment")
+    live.wait(lambda: dialog.executable.whole_text())
+    assert dialog.read().variables == (*variables, ("PASTED", "2"))
+    dialog.reject()
 
 
 def test_the_dialog_grows_so_that_its_help_stays_below_the_fields(live: LiveWindow) -> None:

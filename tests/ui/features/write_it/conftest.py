@@ -10,6 +10,4 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     path = tmp_path / "home"
     path.mkdir()
     monkeypatch.setattr(Path, "home", lambda: path)
-    # A login shell would run the user's profile.
-    monkeypatch.delenv("SHELL", raising=False)
     return path
