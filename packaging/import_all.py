@@ -13,10 +13,10 @@ LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin", "kafkalab.testing.fa
 """The modules to skip: the pytest plugin, and the module that saves recordings of failed tests. Both require pytest, which is not
 bundled.
 """
-POSIX_ONLY = ("kafkalab.runner.terminal",)
+POSIX_ONLY = ("kafkalab.runner.descriptors", "kafkalab.runner.terminal")
 
 skipped = (*LEFT_OUT, *POSIX_ONLY) if sys.platform == "win32" else LEFT_OUT
-names = [module.name for module in pkgutil.walk_packages(kafkalab.__path__, "kafkalab.") if module.name not in skipped]
+names = [module.name for module in pkgutil.walk_packages(kafkalab.__path__, "kafkalab.") if not module.name.startswith(skipped)]
 for name in names:
     importlib.import_module(name)
 # The Protobuf compiler runs in a separate process, and loads a schema's imports from the bundle.

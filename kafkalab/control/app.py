@@ -71,6 +71,8 @@ class _Handlers:
         self._service = service
         self._queries = ControlQueries(service)
         self._threads = {kind: CallThreads(CALLS_MAX, kind) for kind in ("commands", "queries", "waits")}
+        # Each runner always has one call waiting, which must not use up the slots for the user's waits.
+        self._threads["wait_for_run_news"] = CallThreads(CALLS_MAX, "waits of runners")
 
     async def openapi(self, request: Request) -> Response:
         return JSONResponse(await self._threads["queries"].run(openapi_document))
@@ -98,8 +100,9 @@ class _Handlers:
             message = f"{operation.name} can access files or start a process, so it is available only when the API listens on loopback."
             raise HTTPException(HTTPStatus.FORBIDDEN, message)
         as_text = request.headers.get("accept") == "text/plain"
+        threads = self._threads.get(operation.name, self._threads[operation.kind])
         try:
-            return await self._threads[operation.kind].run(partial(self._execute, operation, arguments, as_text=as_text))
+            return await threads.run(partial(self._execute, operation, arguments, as_text=as_text))
         except (HostError, HTTPException):
             raise
         except ClientError as e:

@@ -126,6 +126,11 @@ class ControlQueries(RecordRoutes):
         # The follower of a log file does not know its program's variables.
         return self._service.runs.report(marked_report(report, KnownSecrets([self._service.lab.token])))
 
+    @query(read_only=False, local_only=True)
+    def wait_for_run_news(self, runner_id: str) -> bool:
+        """Wait a few seconds, and return early with true if a runner should report. ``kafkalab run`` calls this between its reports."""
+        return self._service.runs.wait_for_news(runner_id)
+
     @query()
     def java_programs(self) -> dict[str, JavaProgram]:
         """Return the Connect workers and WordCount instances, keyed by name."""

@@ -46,7 +46,8 @@ def invocation_of(command: Sequence[str], folder: Path) -> Invocation:
     if in_venv.is_file():
         return Invocation([str(in_venv), *command[1:]], {})
     # -E and -s hide another Python's packages from the bundled one. The checker's process is not isolated if the app has started it.
-    options = ["-E", "-s", "-u"] if sys.flags.no_user_site else []
+    # -E also hides the variables for the output, and -B keeps bytecode out of the installation.
+    options = ["-E", "-s", "-B", "-u", "-X", "utf8"] if sys.flags.no_user_site else []
     return Invocation([_console_python(), *options, *command[1:]], {}, has_own_python=True)
 
 

@@ -118,7 +118,7 @@ class Check:
 
     def _run_program(self, cluster: CommandCluster, seen: Observation, invocation: Invocation) -> Failure | None:
         host = cluster.host
-        variables = {**self._variables, **DEFAULT_TEMPLATES, "PYTHONUNBUFFERED": "1", **invocation.variables}
+        variables = {**self._variables, **DEFAULT_TEMPLATES, **invocation.variables}
         values = [record.value for record in seen.inputs]
         feeds = []
         if self._spec.is_service:

@@ -1,4 +1,4 @@
-"""The programs and log files that the app has asked for. Each has its own runner, in a child process."""
+"""The programs and log files that the app has asked for. Their runners share one child process."""
 
 from __future__ import annotations
 
@@ -29,8 +29,10 @@ class BackgroundRuns:
         self._url = url
         self._token = token
         self._lock = threading.Lock()
-        self._children: dict[str, ChildProcess] = {}
-        self._closers: dict[str, threading.Thread] = {}
+        self._child: ChildProcess | None = None
+        self._run_ids: set[str] = set()
+        """The runs that the child has."""
+        self._closers: list[threading.Thread] = []
         self._subjects: dict[str, object] = {}
         """What each id was last used for. The same command gets the same id again, so that its output continues."""
 
@@ -74,29 +76,39 @@ class BackgroundRuns:
     def remove(self, run_id: str) -> None:
         """Stop a run's program and end its runner. Does nothing for a run that was not started here."""
         with self._lock:
-            if (child := self._children.pop(run_id, None)) is not None:
-                self._closers[run_id] = threading.Thread(target=child.close, name="kafkalab-run-end", daemon=True)
-                self._closers[run_id].start()
+            if self._child is None or run_id not in self._run_ids:
+                return
+            self._run_ids.remove(run_id)
+            self._child.notify("remove", run_id=run_id)
+
+    def release(self) -> None:
+        """Stop all programs, and end the child process in the background."""
+        with self._lock:
+            if self._child is not None:
+                self._closers.append(threading.Thread(target=self._child.close, name="kafkalab-run-end", daemon=True))
+                self._closers[-1].start()
+            self._child = None
 
     def close(self) -> None:
         """Stop all programs, and wait until they have ended."""
-        for run_id in list(self._children):
-            self.remove(run_id)
-        for closer in list(self._closers.values()):
+        self.release()
+        for closer in self._closers:
             closer.join()
 
     def _spawn(self, subject: object, method: str, **arguments: object) -> str:
         with self._lock:
-            self._closers = {run_id: closer for run_id, closer in self._closers.items() if closer.is_alive()}
-            free = (run_id for run_id in self._subjects if run_id not in self._children and run_id not in self._closers)
+            if self._child is None or self._child.end is not None:
+                self._child = ChildProcess(_RUNNER_MODULE)
+                self._child.listen(lambda kind, value: None, _note_end)
+                self._run_ids.clear()
+            free = (run_id for run_id in self._subjects if run_id not in self._run_ids)
             run_id = next((run_id for run_id in free if self._subjects[run_id] == subject), None) or secrets.token_hex(4)
             self._subjects = dict([*self._subjects.items(), (run_id, subject)][-REMEMBERED_MAX:])
-            child = self._children[run_id] = ChildProcess(_RUNNER_MODULE)
-            child.listen(lambda kind, value: None, _note_end)
-            child.notify(method, url=self._url, token=self._token, run_id=run_id, **arguments)
+            self._run_ids.add(run_id)
+            self._child.notify(method, url=self._url, token=self._token, run_id=run_id, **arguments)
         return run_id
 
 
 def _note_end(status: int) -> None:
     if status:
-        _log.warning("a program's runner has exited with status %s", status)
+        _log.warning("the programs' runner has exited with status %s", status)

@@ -1,20 +1,22 @@
-"""The child process of :class:`~kafkalab.runner.background.BackgroundRuns`. It has one run, and ends when its parent lets go of it."""
+"""The child process of :class:`~kafkalab.runner.background.BackgroundRuns`. It has all the runs, and ends when its parent lets go of it."""
 
 from __future__ import annotations
 
 import os
-import signal
+import sys
+import threading
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, closing, contextmanager, suppress
+from contextlib import AbstractContextManager, closing, contextmanager, suppress
 
 from kafkalab.control.client import ControlClient
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.server.descriptors import raise_limit
 from kafkalab.lab.errors import HostError
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.lab.processes.executables import find_executable
 from kafkalab.lab.processes.frames import RemoteCall
 from kafkalab.lab.processes.parent_link import parent_link
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES
-from kafkalab.runner.cleanup import Cleanup
+from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES, without_terminal
 from kafkalab.runner.log_follower import LogFollower
 from kafkalab.runner.program import Launch
 from kafkalab.runner.remote import RemoteCluster
@@ -22,19 +24,56 @@ from kafkalab.runner.routes import APART
 from kafkalab.runner.runner import Runner, RunOptions
 
 
+class _Holder(threading.Thread):
+    """Keeps one run until it is released. A slow start or stop must not delay the others.
+
+    :param previous: the holder that had the same run id. Its program ends first, and so frees its ports.
+    """
+
+    def __init__(self, run: AbstractContextManager[None], previous: _Holder | None) -> None:
+        super().__init__(name="kafkalab-run")
+        self.released = threading.Event()
+        self._run = run
+        self._previous = previous
+
+    def run(self) -> None:
+        if self._previous is not None:
+            self._previous.join()
+            self._previous = None
+        with self._run:
+            self.released.wait()
+
+
 def main() -> None:
-    with parent_link() as link, ExitStack() as stack:
-        # The program would inherit an ignored signal, but not a handler.
-        signal.signal(signal.SIGINT, lambda number, frame: None)
+    # The default of 256 open files is too few for twenty programs.
+    if sys.platform == "darwin":
+        raise_limit()
+    holders: dict[str, _Holder] = {}
+    with parent_link() as link, closing(Cleanup()) as cleanup:
         while isinstance(call := link.take(), RemoteCall):
-            arguments = dict(call.named)
-            cluster = RemoteCluster(ControlClient(arguments.pop("url"), arguments.pop("token")))
-            stack.enter_context((_running if call.name == "start" else _following)(cluster, **arguments))
+            holders = {run_id: holder for run_id, holder in holders.items() if holder.is_alive()}
+            run_id = call.named["run_id"]
+            if run_id in holders:
+                holders[run_id].released.set()
+            if call.name != "remove":
+                holders[run_id] = _Holder(_run_of(call, cleanup), holders.get(run_id))
+                holders[run_id].start()
+        for holder in holders.values():
+            holder.released.set()
+        for holder in holders.values():
+            holder.join()
+
+
+def _run_of(call: RemoteCall, cleanup: Cleanup) -> AbstractContextManager[None]:
+    arguments = dict(call.named)
+    cluster = RemoteCluster(ControlClient(arguments.pop("url"), arguments.pop("token")))
+    return _running(cluster, cleanup, **arguments) if call.name == "start" else _following(cluster, **arguments)
 
 
 @contextmanager
 def _running(
     cluster: RemoteCluster,
+    cleanup: Cleanup,
     *,
     run_id: str,
     command: tuple[str, ...],
@@ -44,30 +83,31 @@ def _running(
     has_python_hook: bool,
 ) -> Iterator[None]:
     def prepare() -> Launch:
-        launch = cluster.launch_of(command, {**DEFAULT_TEMPLATES, **templates}, inherited)
-        _enter(directory, launch)
-        return launch
+        return _in_directory(directory, cluster.launch_of(command, {**DEFAULT_TEMPLATES, **templates}, without_terminal(inherited)))
 
     options = RunOptions(
         command=command, directory=directory, origin="app", routes=APART, run_id=run_id, has_python_hook=has_python_hook, can_restart=True
     )
-    with closing(Cleanup()) as cleanup, closing(Runner(options, prepare, cluster.report_run, cleanup)) as runner:
+    with closing(Runner(options, prepare, cluster.report_run, cleanup, wait_for_news=cluster.wait_for_news)) as runner:
         # The run has the reason.
         with suppress(OSError, ValueError, HostError):
             runner.start()
         yield
 
 
-def _enter(directory: str, launch: Launch) -> None:
-    """Take on the program's working directory and search path, and check that its command exists."""
+def _in_directory(directory: str, launch: Launch) -> Launch:
+    """Find the command as a shell would in that directory, with the program's own search path."""
     try:
-        os.chdir(directory)
-        os.environ["PATH"] = launch.environment.get("PATH", os.defpath)
+        os.scandir(directory).close()
     except (OSError, ValueError) as e:
         text = translatable("Cannot use the directory {path}: {reason}.")
         raise HostError(text.format(path=directory, reason=getattr(e, "strerror", None) or e)) from e
-    if find_executable(launch.command[0]) is None and not os.path.exists(launch.command[0]):
-        raise HostError(translatable("Command {program!r} was not found. Give its full path.").format(program=launch.command[0]))
+    name, *arguments = launch.command
+    executable = find_executable(name, launch.environment, directory)
+    if executable is None and not os.path.exists(os.path.join(directory, name)):
+        raise HostError(translatable("Command {program!r} was not found. Give its full path.").format(program=name))
+    environment = launch.environment if sys.platform == "win32" else {**launch.environment, "PWD": directory}
+    return Launch([executable or os.path.join(directory, name), *arguments], environment, directory)
 
 
 @contextmanager

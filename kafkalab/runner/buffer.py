@@ -5,7 +5,10 @@ from __future__ import annotations
 import threading
 import time
 from collections import deque
+from collections.abc import Callable
 from typing import Final, NamedTuple
+
+from kafkalab.runner.code_pages import decode_line
 
 MERGED_BYTES_MAX: Final = 4_096
 MERGED_MS_MAX: Final = 20.0
@@ -31,7 +34,8 @@ class BufferedOutput(NamedTuple):
 class OutputBuffer:
     """The latest bytes of a stream, with the times at which they arrived. All methods are thread-safe."""
 
-    def __init__(self, bytes_max: int) -> None:
+    def __init__(self, bytes_max: int, on_append: Callable[[], None] = lambda: None) -> None:
+        self._on_append = on_append
         self._bytes_max = bytes_max
         self._lock = threading.Lock()
         self._chunks: deque[Chunk] = deque()
@@ -49,6 +53,7 @@ class OutputBuffer:
             self._size += len(data)
             while self._size > self._bytes_max or len(self._chunks) > CHUNKS_MAX:
                 self._drop_oldest()
+        self._on_append()
 
     def skip(self, count: int) -> None:
         """Note that some bytes were not read. What came before them is dropped too."""
@@ -70,7 +75,8 @@ class OutputBuffer:
         """Remove the contents, and return them after a line that says how much was dropped."""
         omitted_bytes, chunks = self.take()
         notice = f"[{omitted_bytes:,} earlier bytes were left out]\n" if omitted_bytes else ""
-        return notice + b"".join(chunk.data for chunk in chunks).decode(errors="backslashreplace")
+        lines = b"".join(chunk.data for chunk in chunks).splitlines(keepends=True)
+        return notice + "".join(map(decode_line, lines))
 
     def _drop_oldest(self) -> None:
         oldest = self._chunks.popleft()

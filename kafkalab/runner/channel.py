@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import select
-import selectors
 import subprocess
 import sys
 import threading
@@ -21,10 +20,9 @@ LATE_BYTES_MAX: Final = 1024 * 1024
 WINDOWS_END_WAIT_S: Final = 1.0
 
 if sys.platform != "win32":
-    from kafkalab.runner.terminal import TerminalProxy
-
-    # On macOS, only select() works with terminals. Elsewhere, poll() has no limit on the descriptor's number.
-    _Selector = selectors.SelectSelector if sys.platform == "darwin" else selectors.PollSelector
+    from kafkalab.runner.descriptors import wait_until_ready
+    from kafkalab.runner.terminal.controlling import ControllingTerminal
+    from kafkalab.runner.terminal.proxy import TerminalProxy
 
 
 class Sink(Protocol):
@@ -37,40 +35,33 @@ class Channel:
     """A pipe or pseudo-terminal, and the thread that empties it. Give :attr:`write_end` to the program, and then call :meth:`start`.
 
     :param target: the descriptor that gets a copy of the bytes.
+    :param has_keyboard: whether the target is a terminal whose keys the program gets through this channel.
     :raises OSError: if the pipe or pseudo-terminal cannot be opened.
     """
 
-    def __init__(self, buffers: Sequence[Sink], target: int | None) -> None:
+    def __init__(self, buffers: Sequence[Sink], target: int | None, *, has_keyboard: bool = False) -> None:
         self._buffers = buffers
         self._target = target
-        self._lock = threading.Lock()
-        """Keeps the descriptors open while another thread uses them."""
-        self._is_open = True
         self._is_writing = False
         self._active_s = 0.0
         if sys.platform == "win32":
             self._source, self.write_end = os.pipe()
         else:
-            self._proxy = TerminalProxy(target) if target is not None and os.isatty(target) else None
-            if self._proxy is None:
+            proxy_class = ControllingTerminal if has_keyboard else TerminalProxy
+            self.proxy = proxy_class(target) if target is not None and os.isatty(target) else None
+            if self.proxy is None:
                 self._source, self.write_end = os.pipe()
             else:
-                self._source = self._proxy.read_end
-                self.write_end = self._proxy.write_end
+                self._source = self.proxy.read_end
+                self.write_end = self.proxy.write_end
         self._exit_signal, self._exit_trigger = os.pipe()
         self._thread = threading.Thread(target=self._pump, name="kafkalab-output", daemon=True)
 
     def start(self) -> None:
         os.close(self.write_end)
+        if sys.platform != "win32" and self.proxy is not None:
+            self.proxy.start()
         self._thread.start()
-
-    def copy_window_size(self) -> bool:
-        """Pass a change in the terminal's size on to the program. Return whether there was one."""
-        if sys.platform == "win32":
-            return False
-        else:
-            with self._lock:
-                return self._is_open and self._proxy is not None and self._proxy.copy_size()
 
     def note_exit(self) -> None:
         """Let the thread end once it has copied what the program has written."""
@@ -90,10 +81,10 @@ class Channel:
             with suppress(OSError):
                 self._copy_all()
         finally:
-            with self._lock:
-                self._is_open = False
-                os.close(self._source)
-                os.close(self._exit_signal)
+            if sys.platform != "win32" and self.proxy is not None:
+                self.proxy.stop()
+            os.close(self._source)
+            os.close(self._exit_signal)
 
     if sys.platform == "win32":
 
@@ -104,27 +95,22 @@ class Channel:
     else:
 
         def _copy_all(self) -> None:
-            with _Selector() as selector:
-                selector.register(self._source, selectors.EVENT_READ)
-                selector.register(self._exit_signal, selectors.EVENT_READ)
-                while all(key.fd == self._source for key, _ in selector.select()):
-                    if not self._copy(self._read()):
-                        return
-                selector.unregister(self._exit_signal)
-                deadline = time.monotonic() + END_WAIT_S
-                late_bytes = 0
-                while late_bytes <= LATE_BYTES_MAX and selector.select(max(0.0, deadline - time.monotonic())):
-                    if not (count := self._copy(self._read())):
-                        return
-                    late_bytes += count
+            outlets = [] if self._target is None else [self._target]
+            while (ready := wait_until_ready([self._source, self._exit_signal], outlets=outlets)) == {self._source}:
+                if not self._copy(self._read()):
+                    return
+            if self._target in ready:
+                return
+            deadline = time.monotonic() + END_WAIT_S
+            late_bytes = 0
+            while late_bytes <= LATE_BYTES_MAX and wait_until_ready([self._source], timeout_s=max(0.0, deadline - time.monotonic())):
+                if not (count := self._copy(self._read())):
+                    return
+                late_bytes += count
             self._hand_over()
 
         def _read(self) -> bytes:
-            try:
-                return os.read(self._source, READ_BYTES)
-            finally:
-                if self._proxy is not None:
-                    self._proxy.pass_on_modes()
+            return os.read(self._source, READ_BYTES) if self.proxy is None else self.proxy.read(READ_BYTES)
 
         def _hand_over(self) -> None:
             """Leave the stream to ``cat``, which ends with the daemon that still has it. The daemon's next write would otherwise fail."""

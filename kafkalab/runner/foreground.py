@@ -12,16 +12,16 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.common.texts import joined
 from kafkalab.engine.telemetry.runs import Run
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.lab.processes.signals import end_signals, handle_signals
-from kafkalab.runner.cleanup import Cleanup
 from kafkalab.runner.log_follower import LogFollower
 from kafkalab.runner.program import Launch
 from kafkalab.runner.remote import RemoteCluster
 from kafkalab.runner.runner import RunListener, Runner, RunOptions
-from kafkalab.runner.signals import pass_on
+from kafkalab.runner.signals import NOTIFICATIONS, forwarded_signals, pass_on
 
 if sys.platform != "win32":
-    from kafkalab.runner.terminal import SavedModes
+    from kafkalab.runner.terminal.modes import SavedModes
 
 EXIT_CANNOT_RUN: Final = 126
 _WAITING: Final = "Waiting for Start in the app. Press Ctrl+C to quit."
@@ -67,9 +67,9 @@ class ForegroundRun(RunListener):
             return launches.pop() if launches else self._cluster.launch_of(options.command, templates, os.environ)
 
         with (
-            handle_signals(end_signals(), self._on_signal),
+            handle_signals(forwarded_signals(), self._on_signal),
             closing(Cleanup()) as cleanup,
-            closing(Runner(options, prepare, self._cluster.report_run, cleanup, self)) as runner,
+            closing(Runner(options, prepare, self._cluster.report_run, cleanup, self, wait_for_news=self._cluster.wait_for_news)) as runner,
         ):
             self._runner = runner
             if self._signals:
@@ -109,8 +109,11 @@ class ForegroundRun(RunListener):
             self._done.put(None)
 
     def _on_signal(self, number: int) -> None:
-        self._signals.append(number)
         runner = self._runner
+        if number in NOTIFICATIONS and runner is not None and runner.run.is_running:
+            runner.notify(number)
+            return
+        self._signals.append(number)
         if runner is not None and runner.run.state == "running":
             pass_on(runner, number, len(self._signals))
         else:

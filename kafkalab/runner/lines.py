@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import codecs
-import locale
 import re
 from typing import Final
 
 from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OutputLine, Stream
 from kafkalab.runner.buffer import BufferedOutput, Chunk
+from kafkalab.runner.code_pages import decode_legacy, system_encodings
 
 LINE_BYTES_MAX: Final = 64_000
 """A longer line keeps only its start and its end."""
@@ -26,12 +26,12 @@ _UTF8_CONTINUATIONS: Final = bytes(range(0x80, 0xC0))
 class LineSplitter:
     """Turns one stream's bytes into lines, without color codes and overwritten progress bars.
 
-    :param encoding: the encoding of lines that are not valid UTF-8. The default is the locale's.
+    :param encodings: the candidates for a line that is not valid UTF-8. The default is the system's.
     """
 
-    def __init__(self, stream: Stream, encoding: str | None = None) -> None:
+    def __init__(self, stream: Stream, *encodings: str) -> None:
         self._stream: Final = stream
-        self._encoding = encoding or locale.getencoding()
+        self._encodings = encodings or system_encodings()
         self._pending = b""
         self._pending_ms = 0.0
         self._omitted_bytes = 0
@@ -97,7 +97,7 @@ class LineSplitter:
             # A line that was cut may start or end inside a character.
             text = codecs.utf_8_decode(data.lstrip(_UTF8_CONTINUATIONS), "strict", False)[0] if self._is_tail else data.decode()
         except UnicodeDecodeError:
-            text = data.decode(self._encoding, "replace")
+            text = decode_legacy(data, self._encodings)
         return text if text.isprintable() else _CONTROLS.sub("", text).replace("\r", "")
 
 

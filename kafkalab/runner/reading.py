@@ -32,11 +32,16 @@ TakeOutput = Callable[[Sequence[OutputLine], Sequence[ReportedException]], None]
 
 
 class _StreamReader:
-    def __init__(self, stream: Stream) -> None:
-        self.buffer: Final = OutputBuffer(BUFFER_BYTES)
+    def __init__(self, stream: Stream, on_append: Callable[[], None]) -> None:
+        self.buffer: Final = OutputBuffer(BUFFER_BYTES, on_append)
         self._splitter = LineSplitter(stream)
         self._exceptions = ExceptionReader()
         self._active_s: float | None = None
+
+    @property
+    def is_active(self) -> bool:
+        """Whether a line or a stack trace may be unfinished."""
+        return self._active_s is not None
 
     def read(self, *, is_final: bool) -> tuple[list[OutputLine], list[Found]]:
         output = self.buffer.take()
@@ -60,7 +65,8 @@ class OutputReading:
     """A thread that passes on the lines and exceptions in whatever is appended to :attr:`buffers`."""
 
     def __init__(self, streams: Iterable[Stream], take_output: TakeOutput) -> None:
-        self._readers = {stream: _StreamReader(stream) for stream in streams}
+        self._has_work = threading.Event()
+        self._readers = {stream: _StreamReader(stream, self._has_work.set) for stream in streams}
         self.buffers: Final = {stream: reader.buffer for stream, reader in self._readers.items()}
         self._take_output = take_output
         self._last_lines: deque[OutputLine] = deque(maxlen=LINES_MAX)
@@ -72,6 +78,7 @@ class OutputReading:
     def close(self) -> None:
         """Read what remains in the buffers."""
         self._closing.set()
+        self._has_work.set()
         self._thread.join()
 
     def report_final_error(self, ended_ms: float) -> None:
@@ -83,10 +90,13 @@ class OutputReading:
 
     def _read_all(self) -> None:
         pause_s = ROUND_S
-        while self._readers and not self._closing.wait(pause_s):
+        while not self._closing.wait(pause_s):
+            self._has_work.clear()
             began_s = time.thread_time()
             self._read(is_final=False)
             pause_s = min(max(ROUND_S, (time.thread_time() - began_s) * PAUSE_FACTOR), PAUSE_S_MAX)
+            if not (self._closing.is_set() or any(reader.is_active for reader in self._readers.values())):
+                self._has_work.wait()
         self._read(is_final=True)
 
     def _read(self, *, is_final: bool) -> None:

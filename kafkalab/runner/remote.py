@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.control.client import ControlClient, ControlError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES, ClusterEnvironment
+from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES, UNBUFFERED, ClusterEnvironment, without_terminal
 from kafkalab.lab.runs.reports import RunReply, RunReport, RunRequest
 from kafkalab.runner.program import Launch
 from kafkalab.runner.reporter import ClusterGone, ReportRejected
@@ -23,8 +23,6 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.applications import ApplicationSummary
 
 TIMEOUT_S: Final = 15.0
-_UNBUFFERED: Final = {"PYTHONUNBUFFERED": "1"}
-"""On a pipe, Python would hold back what it prints."""
 
 
 class RemoteCluster:
@@ -43,7 +41,11 @@ class RemoteCluster:
             if HTTPStatus.BAD_REQUEST <= e.status < HTTPStatus.INTERNAL_SERVER_ERROR and e.status != HTTPStatus.TOO_MANY_REQUESTS:
                 raise ReportRejected(str(e)) from e
             raise
-        return RunReply(reply["run_id"], tuple(RunRequest(**request) for request in reply["requests"]))
+        requests = tuple(RunRequest(**request) for request in reply["requests"])
+        return RunReply(reply["run_id"], requests, tuple(reply.get("client_pids", ())))
+
+    def wait_for_news(self, runner_id: str) -> bool:
+        return bool(json.loads(self._post("wait_for_run_news", runner_id=runner_id)))
 
     def prepare_run(self) -> ClusterEnvironment:
         """Wait until the cluster is ready, turn its request capture on, and return its environment."""
@@ -52,12 +54,12 @@ class RemoteCluster:
 
     def variable_names(self) -> list[str]:
         """Return the names of the variables that every program gets, without changing the cluster."""
-        return [*DEFAULT_TEMPLATES, *json.loads(self._post("prepare_run", dry_run=True))["variables"], *_UNBUFFERED]
+        return [*DEFAULT_TEMPLATES, *json.loads(self._post("prepare_run", dry_run=True))["variables"], *without_terminal({})]
 
     def launch_of(self, command: Sequence[str], templates: Mapping[str, str], inherited: Mapping[str, str]) -> Launch:
         """Prepare the cluster for a command, and return the command with its environment."""
         environment = self.prepare_run()
-        return Launch(environment.fill_in(command), {**_UNBUFFERED, **inherited, **environment.with_templates(templates)})
+        return Launch(environment.fill_in(command), {**UNBUFFERED, **inherited, **environment.with_templates(templates)})
 
     def applications(self) -> list[ApplicationSummary]:
         from kafkalab.lab.interface import QUERIES

@@ -8,6 +8,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from typing import Final
 
 from kafkalab.engine.telemetry.evidence import PrintedException
@@ -24,9 +25,12 @@ NEWS_INTERVAL_S: Final = 0.25
 IDLE_INTERVAL_S: Final = 0.5
 QUEUED_MAX: Final = 30
 CLOSE_WAIT_S: Final = 5.0
+REPLY_WAIT_S: Final = 2.0
 
 ReportRun = Callable[[RunReport], RunReply]
-"""The one call that a runner makes. It raises :class:`HostError` on failure, and the report is then sent again."""
+"""Sends a report. It raises :class:`HostError` on failure, and the report is then sent again."""
+WaitForNews = Callable[[str], bool]
+"""Waits a few seconds, and returns early with True if the runner with this id should report. It may raise :class:`HostError`."""
 
 
 class ReportRejected(HostError):
@@ -38,11 +42,13 @@ class ClusterGone(HostError):
 
 
 class Reporter:
-    """Collects what is new about a run, and reports it. All methods are thread-safe, and only :meth:`close` waits.
+    """Collects what is new about a run, and reports it. All methods are thread-safe, and only :meth:`exchange` and :meth:`close` wait.
 
     :param complete: adds the source lines to an exception that is about to be sent.
     :param on_request: called once for each of the cluster's requests.
     :param on_gone: called when the cluster has stopped. No report follows.
+    :param on_clients: called with the processes that have connected, when they have changed.
+    :param wait_for_news: without it, an idle run is reported at intervals, to learn of requests.
     """
 
     def __init__(
@@ -52,6 +58,8 @@ class Reporter:
         complete: Callable[[PrintedException], PrintedException],
         on_request: Callable[[RunRequest], None],
         on_gone: Callable[[], None],
+        on_clients: Callable[[tuple[int, ...]], None] = lambda pids: None,
+        wait_for_news: WaitForNews | None = None,
     ) -> None:
         self.run_id = ""
         """The id that the cluster has given the run. Empty until it has replied."""
@@ -59,9 +67,16 @@ class Reporter:
         self._complete = complete
         self._on_request = on_request
         self._on_gone = on_gone
+        self._on_clients = on_clients
+        self._idle_interval_s = IDLE_INTERVAL_S if wait_for_news is None else None
         self._runner_id = secrets.token_hex(8)
-        self._lock = threading.Lock()
-        self._wake = threading.Event()
+        self._lock = threading.Condition()
+        self._is_due = False
+        self._answered_number = 0
+        self._sent_s = 0.0
+        self._has_ended = False
+        self._start_id = ""
+        self._client_pids: tuple[int, ...] = ()
         self._run: Run | None = None
         self._lines = LineOutbox()
         self._exceptions = ExceptionOutbox()
@@ -74,8 +89,10 @@ class Reporter:
         self._is_closing = False
         self._thread = threading.Thread(target=self._send_all, name="kafkalab-reporter", daemon=True)
         self._thread.start()
+        if wait_for_news is not None:
+            threading.Thread(target=self._listen, args=(wait_for_news,), name="kafkalab-news", daemon=True).start()
 
-    def set_run(self, run: Run) -> None:
+    def set_run(self, run: Run, start_id: str = "") -> None:
         """Report a change to the run. Each change of state gets its own report, and an exit comes with the last output."""
         with self._lock:
             before = self._run
@@ -84,25 +101,38 @@ class Reporter:
             if before is not None and not run.is_running:
                 self._enqueue_exceptions(before)
             self._run = run
+            self._start_id = start_id
             if before is None or run.state != before.state or run.started_ms != before.started_ms:
                 self._enqueue(run, is_final=not run.is_running)
-        self._wake.set()
+            else:
+                self._is_due = True
+            self._lock.notify_all()
 
     def add_output(self, lines: Sequence[OutputLine], exceptions: Sequence[ReportedException]) -> None:
         with self._lock:
             self._lines.add(lines)
             self._exceptions.add(exceptions)
+            self._lock.notify_all()
 
     def add_sample(self, sample: ReportedSample) -> None:
         with self._lock:
             self._samples.append(sample)
+            self._lock.notify_all()
 
     def finish_request(self, request: RunRequest) -> None:
         with self._lock:
             self._finished_request = request.number
             if self._run is not None:
                 self._enqueue(self._run)
-        self._wake.set()
+            self._lock.notify_all()
+
+    def exchange(self) -> None:
+        """Send a report now, and wait for the reply. Give up if the cluster is slow."""
+        with self._lock:
+            number = self._number + 1
+            self._is_due = True
+            self._lock.notify_all()
+            self._lock.wait_for(lambda: self._answered_number >= number or self._has_ended, REPLY_WAIT_S)
 
     def close(self) -> None:
         """Send the remaining reports, and tell the cluster that the runner has gone. Give up if the cluster is slow."""
@@ -110,7 +140,7 @@ class Reporter:
             if self._run is not None and not self._is_closing:
                 self._enqueue(self._run, is_final=True, is_last=True)
             self._is_closing = True
-        self._wake.set()
+            self._lock.notify_all()
         self._thread.join(CLOSE_WAIT_S)
 
     def _enqueue_exceptions(self, run: Run) -> None:
@@ -122,13 +152,23 @@ class Reporter:
         lines = self._lines.take(time.monotonic(), is_final=is_final)
         exceptions = tuple(self._exceptions.take())
         report = RunReport(self._runner_id, self._number, run, lines, exceptions, tuple(self._samples), self._finished_request, is_last)
-        self._queue.append(report)
+        self._queue.append(report._replace(start_id=self._start_id))
+        self._is_due = False
         self._samples.clear()
 
-    def _next_report(self, *, is_due: bool) -> RunReport | None:
+    def _is_urgent(self) -> bool:
+        return bool(self._queue) or self._is_due or self._is_closing
+
+    def _has_output(self) -> bool:
+        return bool(self._lines or self._exceptions or self._samples)
+
+    def _next_report(self) -> RunReport | None:
+        """Wait until a report is due. Return None after the last one."""
         with self._lock:
-            has_news = bool(self._lines or self._exceptions or self._samples)
-            if not self._queue and self._run is not None and not self._is_closing and (is_due or has_news):
+            self._lock.wait_for(lambda: self._run is not None or self._is_closing)
+            if self._lock.wait_for(lambda: self._is_urgent() or self._has_output(), self._idle_interval_s):
+                self._lock.wait_for(self._is_urgent, self._sent_s + NEWS_INTERVAL_S - time.monotonic())
+            if not self._queue and self._run is not None and not self._is_closing:
                 self._enqueue(self._run)
             if not self._queue:
                 return None
@@ -137,15 +177,23 @@ class Reporter:
         return limited(report._replace(exceptions=exceptions), wall_ms())
 
     def _send_all(self) -> None:
-        due_s = 0.0
-        while not self._is_closing or self._queue:
-            if not self._queue and self._wake.wait(NEWS_INTERVAL_S):
-                self._wake.clear()
-                due_s = 0.0
-            if (report := self._next_report(is_due=time.monotonic() >= due_s)) is not None:
-                due_s = time.monotonic() + IDLE_INTERVAL_S
-                if not self._deliver(report):
-                    return
+        while (report := self._next_report()) is not None and self._deliver(report):
+            with self._lock:
+                self._sent_s = time.monotonic()
+                self._answered_number = report.number
+                self._lock.notify_all()
+        with self._lock:
+            self._has_ended = True
+            self._lock.notify_all()
+
+    def _listen(self, wait_for_news: WaitForNews) -> None:
+        while not self._is_closing and not self._has_ended:
+            # After a failure, a report shows whether the cluster is gone.
+            with suppress(HostError):
+                if not wait_for_news(self._runner_id):
+                    continue
+            self.exchange()
+            time.sleep(NEWS_INTERVAL_S)
 
     def _deliver(self, report: RunReport) -> bool:
         """Send a report until the cluster has replied. Return False if no more reports can be sent."""
@@ -168,6 +216,9 @@ class Reporter:
 
     def _take_reply(self, reply: RunReply) -> None:
         self.run_id = reply.run_id
+        if reply.client_pids != self._client_pids:
+            self._client_pids = reply.client_pids
+            self._on_clients(reply.client_pids)
         for request in reply.requests:
             if request.number > self._seen_request:
                 self._seen_request = request.number

@@ -14,23 +14,21 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, Run, RunOrigin
 from kafkalab.lab.errors import HostError
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.lab.processes.executables import find_executable
 from kafkalab.lab.runs.marking import marking
 from kafkalab.lab.runs.reports import ReportedSample, RunRequest
 from kafkalab.lab.runs.sources import Sources
 from kafkalab.runner.buffer import OutputBuffer, wall_ms
-from kafkalab.runner.cleanup import Cleanup
 from kafkalab.runner.naming import id_of, name_of
-from kafkalab.runner.program import Launch, Program
+from kafkalab.runner.program import STOP_GRACE_S, Launch, Program
 from kafkalab.runner.reading import OutputReading
-from kafkalab.runner.reporter import Reporter, ReportRun
+from kafkalab.runner.reporter import Reporter, ReportRun, WaitForNews
 from kafkalab.runner.routes import Route, unread_streams
 
 if TYPE_CHECKING:
     from kafkalab.runner.python_hook import PythonHook
 
-STOP_GRACE_S: Final = 10.0
-"""The delay between SIGTERM and SIGKILL when the user stops a program."""
 CLOSE_GRACE_S: Final = 5.0
 
 
@@ -41,7 +39,7 @@ class RunOptions:
     command: tuple[str, ...]
     """The command as the user gave it, with its placeholders."""
     directory: str
-    """This process's working directory, which the program inherits."""
+    """The program's working directory."""
     origin: RunOrigin
     routes: Sequence[Route]
     run_id: str = ""
@@ -77,6 +75,8 @@ class Runner:
         report_run: ReportRun,
         cleanup: Cleanup,
         listener: RunListener | None = None,
+        *,
+        wait_for_news: WaitForNews | None = None,
     ) -> None:
         self._options = options
         self._prepare = prepare
@@ -87,6 +87,7 @@ class Runner:
         self._changed = threading.Condition()
         self._starting = threading.Lock()
         self._program: Program | None = None
+        """The latest start. After its end, a stop still reaches a service that it has left running."""
         self._waiter: threading.Thread | None = None
         self._will_restart = False
         self._is_closed = False
@@ -106,7 +107,12 @@ class Runner:
         self._secrets = KnownSecrets()
         report_run = marking(report_run, self._secrets)
         self._reporter = Reporter(
-            report_run, complete=self._complete, on_request=self._requests.put, on_gone=self._listener.on_cluster_gone
+            report_run,
+            complete=self._complete,
+            on_request=self._requests.put,
+            on_gone=self._listener.on_cluster_gone,
+            on_clients=self._note_clients,
+            wait_for_news=wait_for_news,
         )
         self._executor = threading.Thread(target=self._execute_requests, name="kafkalab-requests", daemon=True)
         self._executor.start()
@@ -132,6 +138,7 @@ class Runner:
             except (OSError, ValueError, HostError) as e:
                 failure = str(e) if isinstance(e, HostError) else cannot_run(self._options.command, e)
                 with self._changed:
+                    self._program = None
                     self._set(replace(fresh, state="exited", ended_ms=wall_ms(), failure=failure))
                     self._listener.on_end(self.run, will_restart=False)
                 raise
@@ -148,11 +155,11 @@ class Runner:
             return self.run.exit_status
 
     def stop(self, grace_s: float = STOP_GRACE_S) -> None:
-        """Stop the program and its descendants, and wait until they have ended."""
+        """Stop the program's processes, and wait until they have ended."""
         self._end(lambda program: program.stop(grace_s), is_users_wish=True)
 
     def kill(self) -> None:
-        """Kill the program and its descendants, and wait until they have ended."""
+        """Kill the program's processes, and wait until they have ended."""
         self._end(Program.kill, is_users_wish=False)
 
     def forward(self, number: int) -> None:
@@ -160,16 +167,26 @@ class Runner:
         if (program := self._program) is not None:
             program.forward(number)
 
+    def notify(self, number: int) -> None:
+        """Forward a signal that does not ask the program to end."""
+        if (program := self._program) is not None:
+            program.notify(number)
+
     def close(self) -> None:
         """Stop the program if it is running, and send the last report."""
         with self._starting:
             self._is_closed = True
-        self.stop(CLOSE_GRACE_S)
+        # A service that the user has detached in a terminal is meant to outlive the command.
+        if self.run.is_running or self._options.origin == "app":
+            self.stop(CLOSE_GRACE_S)
+        if self._waiter is not None:
+            self._waiter.join()
         self._requests.put(None)
         self._executor.join()
         self._reporter.close()
         if self._hook is not None:
             self._hook.close()
+            self._cleanup.forget_directory(self._hook.copy)
 
     def _launch(self, launch: Launch, fresh: Run) -> None:
         options = self._options
@@ -182,10 +199,18 @@ class Runner:
         routes = {route: [reading.buffers[route.streams[0]], *copies] for route in options.routes}
         with self._changed:
             try:
-                program = self._program = Program(launch, routes, self._cleanup, on_pids=self._note_pids)
+                program = Program(
+                    launch,
+                    routes,
+                    self._cleanup,
+                    keeps_services=options.can_restart,
+                    on_pids=self._note_pids,
+                    fetch_clients=self._reporter.exchange,
+                )
             except BaseException:
                 reading.close()
                 raise
+            self._program = program
             executable = find_executable(launch.command[0]) or ""
             self._set(replace(fresh, state="running", pid=program.pid, pids=(program.pid,), executable=executable))
             self._listener.on_start(self.run)
@@ -196,6 +221,7 @@ class Runner:
         from kafkalab.runner.python_hook import PythonHook
 
         self._hook = self._hook or PythonHook(self._options.directory)
+        self._cleanup.watch_directory(self._hook.copy)
         return self._hook
 
     def _await_end(self, program: Program, reading: OutputReading) -> None:
@@ -206,7 +232,6 @@ class Runner:
         if self._options.can_restart and self.run.state == "running" and status not in (0, *ENDED_FROM_OUTSIDE):
             reading.report_final_error(ended_ms)
         with self._changed:
-            self._program = None
             was_stopped = self.run.state == "stopping"
             self._set(
                 replace(self.run, state="stopped" if was_stopped else "exited", pids=program.pids, ended_ms=ended_ms, exit_status=status)
@@ -217,7 +242,7 @@ class Runner:
         with self._changed:
             program = self._program
             waiter = self._waiter
-            if program is not None and is_users_wish:
+            if self.run.is_running and is_users_wish:
                 self._set(replace(self.run, state="stopping"))
         if program is not None:
             end(program)
@@ -229,9 +254,13 @@ class Runner:
             if pids != self.run.pids:
                 self._set(replace(self.run, pids=pids))
 
+    def _note_clients(self, pids: tuple[int, ...]) -> None:
+        if (program := self._program) is not None:
+            program.add_clients(pids)
+
     def _set(self, run: Run) -> None:
         self.run = run
-        self._reporter.set_run(run)
+        self._reporter.set_run(run, "" if self._program is None else self._program.start_id)
         self._changed.notify_all()
 
     def _complete(self, exception: PrintedException) -> PrintedException:
@@ -259,7 +288,7 @@ class Runner:
                 self.start()
 
     def _sample(self, pid: int | None) -> None:
-        if self._hook is not None and pid is not None and pid in self.run.pids and (sample := self._hook.sample(pid)) is not None:
+        if self._hook is not None and pid is not None and (sample := self._hook.sample(pid)) is not None:
             self._reporter.add_sample(ReportedSample(pid, sample))
 
 

@@ -5,12 +5,14 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping, Sequence
 from contextlib import closing
+from functools import partial
 from typing import Final
 
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.runner.cleanup import Cleanup
+from kafkalab.lab.processes.cleanup import Cleanup
+from kafkalab.lab.runs.environment import without_terminal
 from kafkalab.runner.program import Launch
 from kafkalab.runner.runner import Runner, RunOptions
 from kafkalab.testing.environment import cluster_environment
@@ -39,10 +41,11 @@ class CommandCluster:
             self.cleanup.watch_directory(self.host.data_dir)
         self.host.wait_until_ready()
 
-    def launch_of(self, command: Sequence[str], templates: Mapping[str, str]) -> Launch:
+    def launch_of(self, command: Sequence[str], templates: Mapping[str, str], *, is_background: bool = True) -> Launch:
         """Return a command with the cluster's addresses in its arguments and its environment."""
         environment = cluster_environment(self.host)
-        variables = {**os.environ, **environment.with_templates(templates)}
+        inherited = without_terminal(os.environ) if is_background else os.environ
+        variables = {**inherited, **environment.with_templates(templates)}
         self._secrets.add_variables(variables)
         self._secrets.add_arguments(command)
         return Launch(environment.fill_in(command), variables)
@@ -52,7 +55,8 @@ class CommandCluster:
 
         :raises OSError: if the command cannot be started.
         """
-        runner = Runner(options, lambda: self.launch_of(options.command, templates), self.host.report_run, self.cleanup)
+        prepare = partial(self.launch_of, options.command, templates, is_background=options.origin != "exec")
+        runner = Runner(options, prepare, self.host.report_run, self.cleanup)
         try:
             runner.start()
         except BaseException:

@@ -13,10 +13,10 @@ from typing import Final
 from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.signals import end_signals, handle_signals
+from kafkalab.lab.processes.signals import handle_signals
 from kafkalab.runner.routes import routes_to_own_streams
 from kafkalab.runner.runner import Runner, RunOptions
-from kafkalab.runner.signals import pass_on
+from kafkalab.runner.signals import NOTIFICATIONS, forwarded_signals, pass_on
 from kafkalab.testing.command_cluster import CommandCluster
 from kafkalab.testing.live_window import KEPT_NOTICE, LiveWindow
 from kafkalab.testing.report import application_lines, has_connected
@@ -48,7 +48,11 @@ class Execution:
         """
         routes = routes_to_own_streams(command) if reads_output else ()
         run = RunOptions(command=tuple(command), directory=os.getcwd(), origin="exec", routes=routes, has_python_hook=has_python_hook)
-        with handle_signals(end_signals(), self._on_signal), closing(CommandCluster(self._options)) as cluster, ExitStack() as cleanup:
+        with (
+            handle_signals(forwarded_signals(), self._on_signal),
+            closing(CommandCluster(self._options)) as cluster,
+            ExitStack() as cleanup,
+        ):
             cluster.start()
             window = None
             if self._opens_app:
@@ -92,6 +96,9 @@ class Execution:
 
     def _on_signal(self, number: int) -> None:
         with self._lock:
+            if number in NOTIFICATIONS and self._runner is not None and self._runner.run.is_running:
+                self._runner.notify(number)
+                return
             self._signals.append(number)
             if self._runner is not None:
                 pass_on(self._runner, number, len(self._signals))

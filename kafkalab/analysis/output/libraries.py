@@ -42,7 +42,7 @@ _DOTNET_NAMESPACES: Final = _prefixes("""
 
 _PYTHON: Final = re.compile(
     r"^<|(?:^|/)(?:site|dist)-packages/|/lib(?:64)?/(?:python|pypy)\d|\.(?:egg|exe)/|\.(?:pyx|pxi|c)$"
-    r"|kafkalab/runner/python_hook|/(?:debugpy|pydevd?)/|/bin/[^/.]++$"
+    r"|/kafkalab-python-hook-|/(?:debugpy|pydevd?)/|/bin/[^/.]++$"
 )
 _PYTHON_ON_WINDOWS: Final = re.compile(
     r"/(?:(?:[cw]?python|pypy|anaconda|miniconda|miniforge|mambaforge)[^/]*+|(?:envs|versions)/[^/]++|x64|x86|arm64)/lib/", re.IGNORECASE

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
-from kafkalab.lab.processes.child_process import ChildProcess
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.lab.processes.login_shell import tool_environment
 from kafkalab.lab.processes.process_tree import ProcessTree
 
@@ -22,9 +22,9 @@ class JavaWorkspace:
     """
 
     def __init__(self) -> None:
-        self._reaper = ChildProcess("kafkalab.lab.processes.reaper")
+        self._cleanup = Cleanup()
         self.folder: Final = Path(tempfile.mkdtemp(prefix="kafkalab-java-"))
-        self._reaper.call("watch", folder=self.folder)
+        self._cleanup.watch_directory(self.folder)
 
     def launch(self, command: Sequence[str], output: int | None = None, folder: str | None = None) -> ProcessTree:
         """Start a JVM. The arguments are the same as for :class:`ProcessTree`. The caller must then call :meth:`wait`.
@@ -32,7 +32,7 @@ class JavaWorkspace:
         :raises OSError: if the JVM cannot be started.
         """
         tree = ProcessTree(command, tool_environment(), output, folder)
-        self._reaper.call("watch", targets=[tree.target])
+        self._cleanup.watch_processes(self, [tree.target])
         return tree
 
     def wait(self, tree: ProcessTree) -> int:
@@ -40,10 +40,10 @@ class JavaWorkspace:
         status = tree.wait()
         tree.kill()
         # Stop tracking the process id, because the operating system may now reuse it.
-        self._reaper.call("watch", targets=[])
+        self._cleanup.watch_processes(self, [])
         return status
 
     def close(self) -> None:
         """Delete the directory after the last JVM has exited."""
         shutil.rmtree(self.folder, ignore_errors=True)
-        self._reaper.close()
+        self._cleanup.close()

@@ -214,6 +214,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         self._event_log.write(event)
 
     def _find_runs(self, name: str) -> list[Run]:
+        self._runs.follow_clients()
         self._findings.examine()
         named = self._applications_named(name)
         return runs_named(name, self._runs.runs(), (summary for summary in self._findings.summaries.values() if summary.key in named))
@@ -270,11 +271,11 @@ class BaseCluster(RecordedCommands, ClusterInterface):
                 return
             self._closed = True
             self._closing.set()
+        self._run_watch.stop()
         self._close_services()
         self._exited_members.close()
         self._dead_brokers.close()
         self._stacks.close()
-        self._run_watch.stop()
         self._breakpoints.close()
         self._event_log.is_cluster_stopping = True
         self._findings.stop()
@@ -497,6 +498,7 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         if options.identify_processes:
             # The names last for one run, so they are not stored in a directory that is kept.
             self._names_dir = (self._directories.make_temporary() if options.data_dir else data_dir) / "application-names"
+            self._run_watch.names_dir = self._names_dir
         for node_plan in cluster.nodes:
             self._supervisor.add(node_plan, self._spec_of(cluster, node_plan))
         if options.isolation == "thread":

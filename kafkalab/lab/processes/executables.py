@@ -5,18 +5,27 @@ from __future__ import annotations
 import os
 import shutil
 import sys
+from collections.abc import Mapping
 from typing import Final
 
 WINDOWS_EXTENSIONS: Final = (".com", ".exe", ".bat", ".cmd")
 """The files that Windows can start as a process, in order of precedence. ``PATHEXT`` also lists scripts that only a shell can open."""
 
 
-def find_executable(name: str) -> str | None:
-    """Return the path to start for a command such as ``npm`` or ``./gradlew``, or None if there is no such executable."""
-    return find_on_windows(name) if sys.platform == "win32" else shutil.which(name)
+def find_executable(name: str, environment: Mapping[str, str] = os.environ, directory: str = "") -> str | None:
+    """Return the path to start for a command such as ``npm`` or ``./gradlew``, or None if there is no such executable.
+
+    :param directory: the command's working directory, unless it is this process's.
+    """
+    if sys.platform == "win32":
+        return find_on_windows(name, environment, directory)
+    else:
+        if os.path.dirname(name):
+            return shutil.which(os.path.join(directory, name.removeprefix("./")) if directory else name)
+        return shutil.which(name, path=os.pathsep.join(os.path.join(directory, each) for each in os.get_exec_path(environment)))
 
 
-def find_on_windows(name: str) -> str | None:
+def find_on_windows(name: str, environment: Mapping[str, str] = os.environ, directory: str = "") -> str | None:
     """Search as ``cmd.exe`` does.
 
     Gradle, Maven and npm put a shell script without an extension next to their Windows wrapper. ``shutil.which`` returns that script for
@@ -25,8 +34,8 @@ def find_on_windows(name: str) -> str | None:
     names = [name] if name.lower().endswith(WINDOWS_EXTENSIONS) else [name + extension for extension in WINDOWS_EXTENSIONS]
     directories = [os.curdir]
     if not os.path.dirname(name):
-        on_path = [directory.strip('"') for directory in os.get_exec_path() if directory]
+        on_path = [each.strip('"') for each in os.get_exec_path(environment) if each]
         directories = on_path if "NoDefaultCurrentDirectoryInExePath" in os.environ else [os.curdir, *on_path]
     # An absolute path has no forward slashes, which cmd.exe would read as options.
-    paths = (os.path.abspath(os.path.join(directory, each)) for directory in directories for each in names)
+    paths = (os.path.abspath(os.path.join(directory, searched, each)) for searched in directories for each in names)
     return next(filter(os.path.isfile, paths), None)

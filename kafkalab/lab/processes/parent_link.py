@@ -180,7 +180,8 @@ def parent_link() -> Iterator[ParentLink]:
     os.dup2(2, 1)
     log_to_stderr()
     link = ParentLink(output)
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    # A program that this process starts would inherit an ignored signal, but not a handler.
+    signal.signal(signal.SIGINT, lambda _number, _frame: None)
     if sys.platform == "win32":
         # Lower this process's shutdown priority, so that the parent has a chance to shut it down gracefully.
         ctypes.windll.kernel32.SetProcessShutdownParameters(WINDOWS_SHUTDOWN_LEVEL, 0)

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
+from kafkalab.lab.processes.batch_files import batch_call, is_batch_file
 from kafkalab.lab.processes.executables import find_executable
 
 
@@ -20,6 +21,13 @@ class Streams(NamedTuple):
     stderr: int | None = None
     is_background: bool = False
     """Whether the command has no stdin and no terminal."""
+    inherits_others: bool = False
+    """Whether the command also gets the other descriptors that this process has inherited, as for ``<(…)`` or ``3> file``."""
+
+
+def shell_status(status: int) -> int:
+    """Convert a process's return code, which is negative after a signal."""
+    return 128 - status if status < 0 else status
 
 
 class ProcessTree:
@@ -39,14 +47,18 @@ class ProcessTree:
         # An interactive command must stay in this process group, because only the foreground group can read from the terminal and receive
         # Ctrl+C and Ctrl+Z.
         self._shares_terminal = (not is_background or sys.platform == "win32") and _is_in_foreground()
+        # Resolve the executable explicitly, because Windows would not find scripts such as mvn.cmd or gradlew.bat.
+        command = [find_executable(command[0]) or command[0], *command[1:]]
+        if sys.platform == "win32" and is_batch_file(command[0]):
+            command, environment = batch_call(command, environment)
         self._process = subprocess.Popen(
-            # Resolve the executable explicitly, because Windows would not find scripts such as mvn.cmd or gradlew.bat.
-            [find_executable(command[0]) or command[0], *command[1:]],
+            command,
             env=environment,
             cwd=folder or None,
             stdin=subprocess.DEVNULL if is_background else None,
             stdout=streams.stdout,
             stderr=streams.stderr,
+            close_fds=sys.platform == "win32" or not streams.inherits_others,
             process_group=None if self._shares_terminal else 0,
             # Without this flag, a child process on Windows would share its parent's console and receive Ctrl+C. If the parent had no
             # console, Windows would open a console window for the child.
@@ -55,12 +67,13 @@ class ProcessTree:
         self.pid = self._process.pid
         self.target = self._process.pid if self._shares_terminal else -self._process.pid
         """The id to pass to :func:`os.kill`. It addresses the whole process group if the command runs in a separate group."""
+        self.group = None if self._shares_terminal else self._process.pid
+        """The command's process group, unless it shares this process's."""
         self._job = _join_job(self._process.pid)
 
     def wait(self) -> int:
         """Wait for the command to exit, and return its exit status using shell conventions."""
-        status = self._process.wait()
-        return 128 - status if status < 0 else status
+        return shell_status(self._process.wait())
 
     def poll(self) -> int | None:
         """Return the same exit status as :meth:`wait`, or None if the command is still running."""
@@ -77,10 +90,27 @@ class ProcessTree:
         self.kill()
         self._process.wait()
 
+    def reaches_group(self, number: int) -> bool:
+        """Whether a signal reaches the command's whole process group, from the terminal or through :meth:`forward`."""
+        if sys.platform == "win32":
+            return True
+        else:
+            if self._shares_terminal:
+                return number in (signal.SIGINT, signal.SIGQUIT)
+            return number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+
     def forward(self, number: int) -> None:
         """Forward a signal to the child process, unless it has already received the signal from the terminal."""
-        if sys.platform != "win32" and not (self._shares_terminal and number == signal.SIGINT):
+        if not self.reaches_group(number):
+            self._process.send_signal(number)
+        elif not self._shares_terminal:
             self._signal(number)
+
+    def release(self) -> None:
+        """Let go of a command that has ended. On Windows, this kills what remains in its job."""
+        if sys.platform == "win32":
+            _kernel32.CloseHandle(self._job)
+            self._job = None
 
     def kill(self) -> None:
         """Kill any remaining processes."""
@@ -133,6 +163,10 @@ else:
         for descriptor in range(3):
             with suppress(OSError):
                 return os.tcgetpgrp(descriptor) == os.getpgrp()
+        # A shell's job whose streams are all redirected can still ask for a password on the terminal. A process that does not lead its
+        # group may belong to a test instead, whose SIGINT must be forwarded.
+        with suppress(OSError), open("/dev/tty", "rb", buffering=0) as terminal:
+            return os.tcgetpgrp(terminal.fileno()) == os.getpgrp() == os.getpid()
         return False
 
     def _join_job(pid: int) -> object:

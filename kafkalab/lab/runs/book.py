@@ -6,7 +6,7 @@ import itertools
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from operator import attrgetter
 from typing import Final
@@ -17,7 +17,7 @@ from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputLine, OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.runs.limits import limited
+from kafkalab.lab.runs.limits import PIDS_MAX, limited
 from kafkalab.lab.runs.reports import RunAction, RunReply, RunReport, RunRequest
 
 RUNS_MAX: Final = 30
@@ -28,6 +28,8 @@ LINE_OVERHEAD: Final = 150
 SILENCE_MS_MAX: Final = 10_000
 REQUESTS_MAX: Final = 20
 WAIT_STEP_S: Final = 0.25
+NEWS_WAIT_S: Final = 6.0
+"""How long a runner's call waits for news. Its next call shows that the runner is still there."""
 
 
 def _wall_ms() -> float:
@@ -44,6 +46,25 @@ class _Runner:
     report_number: int = -1
     requests: list[RunRequest] = field(default_factory=list)
     finished_request: int = 0
+    start_id: str = ""
+    client_pids: tuple[int, ...] = ()
+    news: threading.Event = field(default_factory=threading.Event)
+    """Set when the reply to a report would have something new."""
+
+    def ask(self, request: RunRequest) -> None:
+        self.requests.append(request)
+        self.news.set()
+
+    def set_clients(self, pids: Collection[int]) -> bool:
+        """Return whether any of them is new."""
+        before = self.client_pids
+        self.client_pids = tuple(sorted(pids))
+        return not set(pids) <= set(before)
+
+    def with_clients(self, run: Run) -> Run:
+        """Add the processes that the runner has not seen, because they were short-lived or a daemon has started them."""
+        others = sorted({*run.pids, *self.client_pids} - set(run.pids[:1]))
+        return replace(run, pids=(*run.pids[:1], *others[1 - PIDS_MAX :])) if self.client_pids else run
 
 
 @dataclass(slots=True, eq=False)
@@ -71,7 +92,8 @@ class _Entry:
 class RunBook:
     """The runs of one cluster. All methods are thread-safe.
 
-    :param on_use: called for each new runner. From then on, the owner must call :meth:`expire` regularly.
+    :param on_use: called for each new runner. From then on, the owner must call :meth:`expire` and :meth:`follow_clients` regularly.
+    :param clients: returns the processes that have connected, by their start id.
     """
 
     def __init__(
@@ -80,11 +102,13 @@ class RunBook:
         closing: threading.Event,
         *,
         on_use: Callable[[], None] = lambda: None,
+        clients: Callable[[], Mapping[str, Collection[int]]] = dict,
         clock_ms: Callable[[], float] = _wall_ms,
     ) -> None:
         self._hub = hub
         self._closing = closing
         self._on_use = on_use
+        self._clients = clients
         self._clock_ms = clock_ms
         self._changed = threading.Condition()
         self._entries: dict[str, _Entry] = {}
@@ -98,17 +122,46 @@ class RunBook:
         now_ms = self._clock_ms()
         report = limited(report, now_ms)
         with self._changed:
-            entry = next((entry for entry in self._entries.values() if entry.runner.id == report.runner_id), None)
-            entry = entry or self._open(report, now_ms)
+            entry = self._entry_of(report.runner_id) or self._open(report, now_ms)
             runner = entry.runner
             if report.number > runner.report_number:
                 self._take(entry, report, now_ms)
             runner.heard_ms = now_ms
             self._changed.notify_all()
-            return RunReply(entry.run.id, tuple(runner.requests))
+            return RunReply(entry.run.id, tuple(runner.requests), runner.client_pids)
+
+    def wait_for_news(self, runner_id: str, timeout_s: float = NEWS_WAIT_S) -> bool:
+        """Note that a runner is still there, and wait until it should send a report. Return False on timeout."""
+        with self._changed:
+            entry = self._entry_of(runner_id)
+            if entry is None or not entry.runner.is_present or self._closing.is_set():
+                return True
+            runner = entry.runner
+            runner.heard_ms = self._clock_ms()
+        if not runner.news.wait(timeout_s):
+            return False
+        runner.news.clear()
+        return True
+
+    def release_runners(self) -> None:
+        """End the runners' waits, because the cluster is closing."""
+        with self._changed:
+            for entry in self._entries.values():
+                entry.runner.news.set()
+
+    def follow_clients(self) -> None:
+        """Add the processes that have connected since the last report to their runs."""
+        with self._changed:
+            entries = [entry for entry in self._entries.values() if entry.runner.start_id and not entry.is_over]
+            clients = self._clients() if entries else {}
+            for entry in entries:
+                if entry.runner.set_clients(clients.get(entry.runner.start_id, ())):
+                    entry.runner.news.set()
+                    self._publish(entry, entry.runner.with_clients(entry.run), self._clock_ms())
 
     def runs(self) -> list[Run]:
         """Return the runs, oldest first."""
+        self.follow_clients()
         with self._changed:
             return [entry.run for entry in self._entries.values()]
 
@@ -137,7 +190,7 @@ class RunBook:
                 if entry.runner.is_present and run.is_running and run.has_python_hook and pid in run.pids:
                     pending = entry.runner.requests
                     if len(pending) < REQUESTS_MAX and all(request.pid != pid for request in pending):
-                        pending.append(RunRequest(next(self._request_numbers), "sample", pid))
+                        entry.runner.ask(RunRequest(next(self._request_numbers), "sample", pid))
                     return True
         return False
 
@@ -151,7 +204,7 @@ class RunBook:
             request = RunRequest(next(self._request_numbers), action)
             asked = {entry.runner: entry for run_id, entry in self._entries.items() if run_id in run_ids}
             for runner in asked:
-                runner.requests.append(request)
+                runner.ask(request)
             try:
                 for runner, entry in asked.items():
                     self._wait_for(runner, request, entry.run.name, deadline)
@@ -181,6 +234,9 @@ class RunBook:
                     self._drop(entry)
                 elif not entry.run.is_running:
                     entry.trim(0)
+
+    def _entry_of(self, runner_id: str) -> _Entry | None:
+        return next((entry for entry in self._entries.values() if entry.runner.id == runner_id), None)
 
     def _open(self, report: RunReport, now_ms: float) -> _Entry:
         """Give a new runner the entry of an earlier run with the same id, or a new entry."""
@@ -216,7 +272,11 @@ class RunBook:
         runner.is_present = not report.is_last
         runner.finished_request = report.finished_request
         runner.requests = [request for request in runner.requests if request.number > report.finished_request]
-        run = replace(report.run, id=entry.run.id, can_restart=report.run.can_restart and runner.is_present)
+        runner.start_id = report.start_id
+        runner.set_clients(self._clients().get(report.start_id, ()) if report.start_id else ())
+        if report.is_last:
+            runner.news.set()
+        run = replace(runner.with_clients(report.run), id=entry.run.id, can_restart=report.run.can_restart and runner.is_present)
         # Readers see a run before its output, and its output before its end.
         publishes_first = is_first or run.is_running
         if publishes_first:

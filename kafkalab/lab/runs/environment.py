@@ -8,6 +8,16 @@ from typing import Final, NamedTuple
 
 BOOTSTRAP: Final = "{bootstrap}"
 DEFAULT_TEMPLATES: Final[Mapping[str, str]] = {"KAFKA_BOOTSTRAP_SERVERS": BOOTSTRAP}
+UNBUFFERED: Final[Mapping[str, str]] = {"PYTHONUNBUFFERED": "1"}
+"""On a pipe, Python would hold back what it prints, and lose it when it is killed."""
+
+
+def without_terminal(inherited: Mapping[str, str]) -> dict[str, str]:
+    """Return the environment for a program whose output only KafkaLab reads, so that Python prints as it does in a terminal.
+
+    On Windows, Python would use the ANSI code page for a pipe, and fail on any other character.
+    """
+    return {**UNBUFFERED, "PYTHONIOENCODING": "utf-8", **inherited}
 
 
 class ClusterEnvironment(NamedTuple):

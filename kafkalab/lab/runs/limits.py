@@ -39,6 +39,7 @@ def limited(report: RunReport, now_ms: float) -> RunReport:
     """Return a report that is within all limits."""
     return report._replace(
         runner_id=shortened(report.runner_id, ID_LENGTH_MAX),
+        start_id=shortened(report.start_id, ID_LENGTH_MAX),
         run=_run(report.run),
         lines=tuple(_line(line, now_ms) for line in report.lines[-OUTPUT_LINES_MAX:]),
         exceptions=tuple(_occurrence(each, now_ms) for each in report.exceptions[-EXCEPTIONS_MAX:]),

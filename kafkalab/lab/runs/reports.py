@@ -39,6 +39,8 @@ class RunReport(NamedTuple):
     finished_request: int = 0
     """The number of the latest request that the runner has executed."""
     is_last: bool = False
+    start_id: str = ""
+    """The id in the environment of the program's latest start."""
 
 
 class RunRequest(NamedTuple):
@@ -55,3 +57,5 @@ class RunReply(NamedTuple):
 
     run_id: str
     requests: tuple[RunRequest, ...] = ()
+    client_pids: tuple[int, ...] = ()
+    """The processes that have connected with the report's start id."""

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.lab.containers.docker.docker_cli import docker_environment
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.lab.processes.process_tree import ProcessTree, Streams
 from kafkalab.runner.channel import Channel, Sink
-from kafkalab.runner.cleanup import Cleanup
 
 OUTPUT_WAIT_S: Final = 5.0
 _STEP_S: Final = 0.02

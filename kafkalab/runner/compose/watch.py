@@ -10,9 +10,9 @@ from typing import Any, Final
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, list_containers
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.lab.runs.marking import marking
 from kafkalab.runner.buffer import wall_ms
-from kafkalab.runner.cleanup import Cleanup
 from kafkalab.runner.compose.command import DockerCommand
 from kafkalab.runner.compose.container_run import ContainerRun
 from kafkalab.runner.compose.events import Events

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+import shutil
+import tempfile
 import threading
 from collections.abc import Mapping
 from pathlib import Path
@@ -35,11 +37,13 @@ class PythonHook:
         self._statements = Statements(directory)
         self._sightings = Sightings()
         self._closing = threading.Event()
+        self.copy: Final = _copy_injected_code()
+        """The user's Python writes bytecode next to the code, which must not happen in KafkaLab's installation."""
         self._server = HookServer(self._sightings.add)
 
     def environment(self, inherited: Mapping[str, str]) -> dict[str, str]:
         """Return the variables to add to the program's environment."""
-        paths = filter(None, (str(INJECTED_DIRECTORY), inherited.get("PYTHONPATH")))
+        paths = filter(None, (str(self.copy), inherited.get("PYTHONPATH")))
         return {"PYTHONPATH": os.pathsep.join(paths), ADDRESS_VARIABLE: self._server.address}
 
     def sample(self, pid: int) -> StackSample | None:
@@ -65,6 +69,7 @@ class PythonHook:
         """Stop listening. Processes that are still running continue without the hook."""
         self._closing.set()
         self._server.close()
+        shutil.rmtree(self.copy, ignore_errors=True)
 
     def _threads(self, pid: int) -> list[ThreadSample]:
         response = self._server.request_stacks(pid, RESPONSE_TIMEOUT_S)
@@ -72,3 +77,14 @@ class PythonHook:
             return []
         process, stacks = response
         return [read_python_stack(stack.id, self._statements.add_to(stack.frames, process.started_s)) for stack in stacks]
+
+
+def _copy_injected_code() -> Path:
+    # A daemon keeps the path after the copy is deleted, so prefer a place where no other user could create it again.
+    private = os.environ.get("XDG_RUNTIME_DIR", "")
+    copy = Path(tempfile.mkdtemp(prefix="kafkalab-python-hook-", dir=private if os.access(private, os.W_OK) else None))
+    for source in INJECTED_DIRECTORY.rglob("*.py"):
+        target = copy / source.relative_to(INJECTED_DIRECTORY)
+        target.parent.mkdir(exist_ok=True)
+        shutil.copyfile(source, target)
+    return copy

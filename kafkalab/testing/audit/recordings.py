@@ -10,7 +10,7 @@ from pathlib import Path
 
 from kafkalab.analysis.recording.file import SUFFIX, path_of_part
 from kafkalab.lab.options import RecordOptions
-from kafkalab.lab.processes.child_process import ChildProcess
+from kafkalab.lab.processes.cleanup import Cleanup
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 
@@ -24,8 +24,8 @@ class Recordings:
         self._scratch = Path(tempfile.mkdtemp(prefix="kafkalab-audit-runs-"))
         self._path = self._options.path or self._scratch / f"audit{SUFFIX}"
         self._kept_directory: Path | None = None
-        self._reaper = ChildProcess("kafkalab.lab.processes.reaper")
-        self._reaper.call("watch", folder=self._scratch)
+        self._cleanup = Cleanup()
+        self._cleanup.watch_directory(self._scratch)
 
     def options_for(self, name: str) -> RecordOptions:
         return replace(self._options, path=path_of_part(self._path, name), title=name)
@@ -44,5 +44,5 @@ class Recordings:
         return replace(case, recording=path.rename(self._kept_directory / path.name))
 
     def close(self) -> None:
-        with closing(self._reaper):
+        with closing(self._cleanup):
             shutil.rmtree(self._scratch, ignore_errors=True)

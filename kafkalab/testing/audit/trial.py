@@ -35,8 +35,6 @@ def run_once(setup: AuditSetup, plan: TrialPlan | None, interrupted: threading.E
         cluster_started_ms = now_ms()
         cluster.start()
         templates = {
-            # Disable buffering, or a Python application would lose its buffered output when terminated.
-            "PYTHONUNBUFFERED": "1",
             "KAFKALAB_AUDIT_CASE": setup.given_name(plan.fault.name) if plan and plan.fault else NO_FAULT,
             "KAFKALAB_AUDIT_DIR": tempfile.mkdtemp(prefix="application-", dir=cluster.host.data_dir),
             "KAFKALAB_AUDIT_RECORDS": str(sum(feed.size for feed in setup.finite_feeds)),

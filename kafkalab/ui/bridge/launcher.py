@@ -69,6 +69,8 @@ class Launcher(QObject):
         """Stop all programs, because their cluster is gone."""
         for saved in self.saved:
             self.release(saved)
+        if self._current is not None:
+            self._current.release()
         self._current = None
         self.why_not = why_not
 

@@ -105,6 +105,7 @@ class ProcessFinder:
 
     def _identify(self, lookups: Collection[_Lookup]) -> dict[_Lookup, FoundProcess | Miss]:
         from kafkalab.engine.server.applications.owners import ProcessDescriber, find_owners, is_forwarder
+        from kafkalab.engine.server.applications.run_clients import RunClients
 
         describer = self._describer = self._describer or ProcessDescriber()
         owners = find_owners({lookup.client for lookup in lookups}, self._known_pids) if lookups else {}
@@ -118,6 +119,8 @@ class ProcessFinder:
                 if lookup.forwarded_port is not None and is_forwarder(pid, lookup.client, lookup.forwarded_port):
                     continue
                 name = _claim_name(description, lookup.names_dir)
+                if description.start_id and lookup.names_dir is not None:
+                    RunClients(lookup.names_dir).add(description.start_id, pid)
                 found[lookup] = FoundProcess(ClientIdentity(name, str(pid), "process", description.wrapper), description.framework)
         return found
 

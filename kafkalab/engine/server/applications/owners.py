@@ -26,6 +26,7 @@ from kafkalab.engine.server.applications.process_names import (
     python_wrappers,
 )
 from kafkalab.engine.server.applications.programs import Program
+from kafkalab.engine.server.applications.run_clients import start_id_of
 from kafkalab.engine.server.applications.sockets import ClientSocket, parse_host
 from kafkalab.engine.server.applications.time_budget import TimeBudget
 
@@ -38,6 +39,8 @@ class Description(NamedTuple):
     framework: str
     wrapper: str = ""
     """The debugger or profiler that runs the program. Release 1.2 named the application after it."""
+    start_id: str = ""
+    """Set if KafkaLab has started the program."""
 
 
 def find_owners(sockets: Collection[ClientSocket], known_pids: Sequence[int]) -> dict[ClientSocket, int] | None:
@@ -77,7 +80,7 @@ class ProcessDescriber:
             if not (executable and command_line):
                 return None
             key = process.pid, process.create_time(), executable
-            description = self._known.pop(key, None) or _describe(executable, command_line, process.cwd())
+            description = self._known.pop(key, None) or _describe(process, executable, command_line)
         except (psutil.Error, OSError):
             return None
         self._known[key] = description
@@ -96,12 +99,13 @@ def _python_driver(gateway: psutil.Process) -> psutil.Process | None:
     return parent if parent is not None and is_python(parent.exe()) else None
 
 
-def _describe(executable: str, command_line: Sequence[str], directory: str) -> Description | None:
+def _describe(process: psutil.Process, executable: str, command_line: Sequence[str]) -> Description | None:
+    directory = process.cwd()
     program = program_of(executable, command_line, directory)
     if program is None:
         return None
     wrapper = next(iter(python_wrappers(command_line, directory)), "")
-    return Description(program, framework_of(program, command_line, directory), wrapper)
+    return Description(program, framework_of(program, command_line, directory), wrapper, start_id_of(process))
 
 
 def is_process_alive(pid: int) -> bool:
