@@ -108,6 +108,7 @@ def run_session(directory: Path) -> dict[str, Any]:
     seen["exit_status"] = wait_for(lambda: shop.named("applications", "billing")["instances"][-1]["exit_status"], "the exit")
     source = Path("consumer.py")
     source.write_text(source.read_text().replace('{"EUR"', '{"CHF": 1.1, "EUR"'))
+    source.write_text(f"print('login with made$up-value', flush=True)\n{source.read_text()}")
     shop.rebuild(*KAFKALAB)
     shop.catch_up()
     shop.ask("commands/stop_application", app="shipping")
@@ -115,6 +116,7 @@ def run_session(directory: Path) -> dict[str, Any]:
     shop.ask("commands/start_application", app="shipping")
     shop.catch_up()
     seen["missing"] = {service: set(range(shop.sent)) - shop.handled(service) for service in CONSUMERS}
+    seen["login"] = next(line for line in shop.ask("output", app="billing") if line["text"].startswith("login"))
     shop.session.terminate()
     assert shop.session.wait(WAIT_S) == 0
     seen["left_running"] = docker("ps", "--services")
@@ -143,6 +145,11 @@ def test_a_crash_has_its_status_record_and_source(seen: dict[str, Any]) -> None:
     assert seen["exit_status"] == 1
     assert seen["exception"]["record"]["offset"] == seen["bad_offset"]
     assert seen["exception"]["latest"]["location"]["source_path"].endswith("shop/consumer.py")
+
+
+def test_a_printed_variable_is_marked_as_secret(seen: dict[str, Any]) -> None:
+    line = seen["login"]
+    assert [line["text"][mark["start"] : mark["end"]] for mark in line["secret_marks"]] == ["made$up-value"]
 
 
 def test_a_stop_is_no_crash(seen: dict[str, Any]) -> None:

@@ -1,6 +1,7 @@
 # A project for the stand-in in tests/support/namespaces/docker.
 x-service: &service
   build: .
+  environment: {DB_PASSWORD: made$$up-value}
   depends_on: {kafka: {condition: service_healthy}}
 
 services:
