@@ -59,9 +59,11 @@ def test_a_snapshot_includes_acknowledged_writes_and_commits(lab):
 
 @pytest.mark.parametrize("fault", ["kill", "pause", "power_loss"])
 def test_a_snapshot_includes_the_last_commit_before_a_fault(lab, fault):
-    commit(lab, "readers")
-    getattr(lab, fault)(1)
-    assert lab.describe().groups["readers"].committed == {("orders", 0): 7}
+    with closing(Consumer({**config_of(lab), "group.id": "readers"})) as consumer:
+        for offset in ROUNDS:
+            consumer.commit(offsets=[TopicPartition("orders", 0, offset)], asynchronous=False)
+        getattr(lab, fault)(1)
+    assert lab.describe().groups["readers"].committed == {("orders", 0): ROUNDS[-1]}
 
 
 def test_a_snapshot_includes_what_a_busy_broker_acknowledged_before_its_pause(lab):
