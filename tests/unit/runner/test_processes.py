@@ -21,7 +21,6 @@ from kafkalab.cli.run import why_none_connected
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.background import BackgroundRuns
-from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.processes import has_ended
 from tests.support.waiting import WAIT_S, wait_for
 
@@ -57,18 +56,6 @@ STARTS_DAEMON = """
 import subprocess, sys
 subprocess.Popen([sys.executable, "-c", "input(); print('late')"], start_new_session=True)
 """
-
-
-@pytest.fixture(scope="module")
-def lab() -> Iterator[Lab]:
-    with Lab(brokers=1, controllers=1, combined=True, control=True, config=TEST_SETTINGS) as lab:
-        yield lab
-
-
-@pytest.fixture
-def background(lab: Lab) -> Iterator[BackgroundRuns]:
-    with closing(BackgroundRuns(lab.control_url, lab.control_token)) as runs:
-        yield runs
 
 
 @contextmanager

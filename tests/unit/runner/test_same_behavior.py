@@ -1,0 +1,236 @@
+"""Runs a table of programs directly, under ``exec`` and under ``run``. The only differences are those that the manual lists."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import sys
+from collections.abc import Callable
+from typing import NamedTuple
+
+import pytest
+
+from tests.support.shell_job import NOTE, ShellJob
+
+pytestmark = [pytest.mark.integration, pytest.mark.skipif(sys.platform == "win32", reason="POSIX terminals and signals")]
+
+WRAPPERS = {"exec": ["exec", "--combined", "--no-control"], "run": ["run"]}
+WITH_KEYBOARD = ("terminal", "pipe", "file")
+EVERYWHERE = (*WITH_KEYBOARD, "ci")
+
+
+class Case(NamedTuple):
+    source: str
+    journal: list[str]
+    """What the program notes when it runs directly. This shows that the case does what it is meant to."""
+    outputs: tuple[str, ...] = EVERYWHERE
+    drive: Callable[[ShellJob], None] = lambda job: None
+    cleaned_up: frozenset[str] = frozenset()
+    """The processes that KafkaLab ends on purpose."""
+    script: str = ""
+    """A shell script that has the whole command as its arguments."""
+    needs: str = ""
+
+
+def types(keys):
+    def drive(job):
+        job.expect("ready")
+        job.type(keys)
+
+    return drive
+
+
+def answer_prompts(job):
+    job.expect_output(b"Name? ")
+    job.type("한x\x7f\r".encode())
+    job.expect_output(b"Password? ")
+    job.type(b"hunter2\r")
+
+
+def send_signals(job):
+    job.expect("ready")
+    for name in ("SIGUSR1", "SIGUSR2", "SIGTERM"):
+        job.send(getattr(signal, name))
+        job.expect(name)
+
+
+def press_signal_keys(job):
+    types(b"\x1c")(job)
+    job.expect("SIGQUIT")
+    job.expect_output(b"^\\")
+    job.type(b"\x03")
+    job.expect("SIGINT")
+    job.send(signal.SIGTERM)
+
+
+def suspend_and_type(job):
+    types(b"\x1a")(job)
+    job.expect("continued")
+    job.type(b"after\r")
+
+
+def resize(job):
+    job.expect("ready")
+    job.resize(57)
+
+
+def quit_pager(job):
+    job.expect_output(b"PROMPT")
+    job.type(b"q")
+
+
+def control_jobs(job):
+    job.expect_output(b"1> ")
+    job.type(b"PS1=2\\>; sh -c 'echo ready >> journal; exec cat'\r")
+    job.expect("ready")
+    job.expect_output(b"cat'\r\n")
+    job.type(b"\x1a")
+    job.expect_output(b"2>")
+    job.type(b"jobs -s | wc -l | tr -d ' ' >> journal; exec true\r")
+
+
+BYTES = r"""
+os.write(1, bytes(range(256)) + b"\r\n" * 5_000 + b"line\n" * 5_000)
+os.write(2, b"\x1b[31mno line break")
+os.write(9, b"descriptor 9\n")
+print([(os.isatty(each), oct(os.fstat(each).st_mode >> 12)) for each in range(3)])
+sys.exit(7)
+"""
+FAILED_WRITE = """
+try:
+    os.write(1, b"report")
+except OSError:
+    note("failed")
+    sys.exit(1)
+"""
+PROMPTS = """
+import getpass
+with open("/dev/tty", "w") as terminal:
+    terminal.write("Name? ")
+note(sys.stdin.buffer.readline().hex(), getpass.getpass("Password? "))
+"""
+SIGNALS = """
+def on_signal(number, frame):
+    note(signal.Signals(number).name)
+    if number == signal.SIGTERM:
+        signal.signal(number, signal.SIG_DFL)
+        os.kill(os.getpid(), number)
+for number in (signal.SIGUSR1, signal.SIGUSR2, signal.SIGQUIT, signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+    signal.signal(number, on_signal)
+note("ready")
+idle()
+"""
+SUSPENDS = """
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGCONT])
+note("ready")
+signal.sigwait([signal.SIGCONT])
+note("continued")
+note(input())
+"""
+RESIZES = """
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGWINCH])
+note("ready")
+signal.sigwait([signal.SIGWINCH])
+note(os.get_terminal_size().columns)
+"""
+RAW_KEYS = """
+import tty
+before = termios.tcgetattr(2)
+tty.setraw(2)
+note("ready")
+note(open(os.ttyname(2), "rb").read(4).hex())
+termios.tcsetattr(2, termios.TCSANOW, before)
+"""
+# As with Yarn, the launcher exits at once on Ctrl+C. Any further signal would end the service before it has closed.
+LAUNCHER = """
+if os.fork():
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    note("launched")
+    idle()
+try:
+    while not os.path.getsize("journal"):
+        time.sleep(0.01)
+    note("ready")
+    idle()
+except KeyboardInterrupt:
+    time.sleep(1.5)
+    print("closing", flush=True)
+    note("closed")
+"""
+LEAVES_PROCESSES = """
+for name in ("worker", "daemon"):
+    read_end, write_end = os.pipe()
+    if not os.fork():
+        if name == "daemon":
+            os.setsid()
+        register(name)
+        os.write(write_end, b".")
+        idle()
+    os.read(read_end, 1)
+"""
+INTERRUPTED = "signal.signal(signal.SIGINT, signal.SIG_DFL); note('ready'); idle()"
+LESS = "os.execlp('less', 'less', '-PsPROMPT'%s)"
+NODE = """os.execlp("node", "node", "-e", "console.log('x'.repeat(3e6)); process.exit(0)")"""
+BASH = "os.environ['PS1'] = '1> '; os.execlp('bash', 'bash', '--norc', '--noediting', '+o', 'history')"
+
+CASES = {
+    "bytes": Case(BYTES, ["descriptor 9"]),
+    "exit before flush": Case(NODE, [], ("file",), needs="node"),
+    "failed write": Case(FAILED_WRITE, ["failed"], ("full disk", "closed pipe") if sys.platform == "linux" else ()),
+    "prompts": Case(PROMPTS, ["ed959c0a hunter2"], WITH_KEYBOARD, answer_prompts),
+    "end of input": Case("note('ready'); note(sys.stdin.read().split())", ["ready", "['a', 'b']"], ("terminal",), types(b"a\rb\r\x04")),
+    "signals": Case(SIGNALS, ["ready", "SIGUSR1", "SIGUSR2", "SIGTERM"], EVERYWHERE, send_signals),
+    "signal keys": Case(SIGNALS, ["ready", "SIGQUIT", "SIGINT", "SIGTERM"], ("terminal", "pipe"), press_signal_keys),
+    "suspend": Case(
+        SUSPENDS, ["ready", "suspended with the shell's modes: True", "continued", "after"], ("terminal", "pipe"), suspend_and_type
+    ),
+    "resize": Case(RESIZES, ["ready", "57"], ("terminal",), resize),
+    "raw keys": Case(RAW_KEYS, ["ready", "031a130d"], ("terminal",), types(b"\x03\x1a\x13\r")),
+    "pager": Case(LESS % ", 'program.py'", [], ("terminal",), quit_pager, needs="less"),
+    "pager for stdin": Case(LESS % "", [], ("terminal",), quit_pager, script='seq 100 | "$@"', needs="less"),
+    "job control": Case(BASH, ["ready", "1"], ("terminal",), control_jobs, needs="bash"),
+    "launcher": Case(LAUNCHER, ["launched", "ready", "closed"], WITH_KEYBOARD, types(b"\x03")),
+    "script": Case(INTERRUPTED, ["ready", "trapped"], ("terminal",), types(b"\x03"), script="trap 'echo trapped >&9' INT; \"$@\""),
+    "leftovers": Case(LEAVES_PROCESSES, [], cleaned_up=frozenset({"worker"})),
+}
+
+
+def outcome_of(case, wrapper, output, lab, directory):
+    directory.mkdir()
+    (directory / "program.py").write_text(NOTE + case.source, encoding="utf-8")
+    command = [sys.executable, "-S", "program.py"]
+    if wrapper:
+        command = [sys.executable, "-m", "kafkalab", *WRAPPERS[wrapper], "--quiet", "--", *command]
+    if case.script:
+        command = ["sh", "-c", case.script, "sh", *command]
+    variables = {"KAFKALAB_URL": lab.control_url, "KAFKALAB_TOKEN": lab.control_token, "TERM": "xterm", "LESS": "", "LESSHISTFILE": "-"}
+    with ShellJob(command, directory, os.environ | variables, output) as job:
+        case.drive(job)
+        return job.outcome(*case.journal[-1:])
+
+
+@pytest.mark.parametrize("wrapper", WRAPPERS)
+@pytest.mark.parametrize(("name", "output"), [(name, output) for name, case in CASES.items() for output in case.outputs])
+def test_a_program_behaves_as_it_does_without_kafkalab(lab, tmp_path, name, output, wrapper):
+    case = CASES[name]
+    if case.needs and not shutil.which(case.needs):
+        pytest.skip(f"{case.needs} is not installed")
+    direct = outcome_of(case, None, output, lab, tmp_path / "direct")
+    assert direct.journal == case.journal
+    assert direct.survivors >= case.cleaned_up
+    assert outcome_of(case, wrapper, output, lab, tmp_path / wrapper) == direct._replace(survivors=direct.survivors - case.cleaned_up)
+
+
+@pytest.mark.parametrize("output", EVERYWHERE)
+def test_the_output_is_read_wherever_it_goes(lab, tmp_path, output):
+    outcome_of(Case("print('first'); print('second')", []), "run", output, lab, tmp_path / "read")
+    (run,) = [run for run in lab.runs() if run.directory == str(tmp_path / "read")]
+    assert [line.text for line in lab.output(run.id)] == ["first", "second"]
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux shows who is waiting for keys")
+def test_a_script_that_has_started_the_command_keeps_its_own_prompt(lab, tmp_path):
+    script = 'exec 8<&0; "$@" <&8 & read answer; echo "$answer" >&9; kill $!; wait'
+    case = Case("note('ready'); idle()", ["ready", "stop"], drive=types(b"stop\r"), script=script)
+    assert outcome_of(case, "run", "terminal", lab, tmp_path / "script").journal == case.journal
