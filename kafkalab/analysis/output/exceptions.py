@@ -12,6 +12,8 @@ from kafkalab.engine.telemetry.runs import OutputLine
 
 _SOURCES_MAX: Final = 32
 _SILENCE_MS: Final = 1_000
+_FAILED_CHILD: Final = ("org.apache.commons.exec.", "org.gradle.process.")
+"""The packages of the exceptions with which Maven and Gradle report a program's exit status."""
 
 
 class ExceptionReader:
@@ -31,15 +33,15 @@ class ExceptionReader:
         self._readers[source] = reader
         self._latest_ms[source] = line.at_ms
         if exception := exception_in_entry(text):
-            return [*found, *reader.flush(), Found(line.at_ms, exception)]
-        return found + reader.feed(line.at_ms, text)
+            return _of_program([*found, *reader.flush(), Found(line.at_ms, exception)])
+        return _of_program(found + reader.feed(line.at_ms, text))
 
     def flush(self) -> list[Found]:
         """Ends the stack trace that is being read. Call it when the stream has been silent for a moment, and at its end."""
         found = [each for reader in self._readers.values() for each in reader.flush()]
         self._readers.clear()
         self._latest_ms.clear()
-        return found
+        return _of_program(found)
 
     def _flush_silent_sources(self, now_ms: float) -> list[Found]:
         found: list[Found] = []
@@ -50,3 +52,8 @@ class ExceptionReader:
             del self._latest_ms[oldest]
             found += self._readers.pop(oldest).flush()
         return found
+
+
+def _of_program(found: list[Found]) -> list[Found]:
+    """Leave out a build tool's report that the program has failed. It comes last, and would be taken for the cause."""
+    return [each for each in found if each.exception.location is not None or not each.exception.type.startswith(_FAILED_CHILD)]
