@@ -15,7 +15,12 @@ from trial import done, require
 from windows import wine
 from windows.wine import Program
 
-TESTS: Final = ("tests/unit/engine/log", "tests/unit/engine/server", "tests/unit/lab/java/test_workspace.py")
+TESTS: Final = (
+    "tests/unit/engine/log",
+    "tests/unit/engine/server",
+    "tests/unit/lab/java/test_workspace.py",
+    "tests/unit/runner/test_every_system.py",
+)
 LEFT_OUT: Final = "tests/unit/engine/log/test_crash.py"
 """This test module is skipped because it opens thousands of logs, which takes minutes under Wine."""
 NEEDS_SOCKET_OWNERS: Final = "tests/unit/engine/server/applications/test_identification.py::test_the_owner_of_a_socket_is_found"
