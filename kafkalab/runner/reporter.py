@@ -206,7 +206,7 @@ class Reporter:
             except ReportRejected as e:
                 if str(e) != self._rejection:
                     self._rejection = str(e)
-                    _log.warning("The cluster has rejected the program's output: %s", e)
+                    _log.warning("The cluster has rejected the program's output: %s Use the same KafkaLab version on both sides.", e)
             except HostError:
                 if self._is_closing:
                     return False
