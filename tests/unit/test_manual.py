@@ -243,7 +243,8 @@ def test_targets_of_make_that_are_named_exist() -> None:
 def test_modules_that_are_named_exist() -> None:
     subsystems, _, recipes = PROJECT_PAGES["INTERNALS.md"].partition("\n## Recipes\n")
     named = set(re.findall(r"`([a-z_/]+\.py)`", PAGES["architecture.md"] + subsystems))
-    assert named and not [name for name in named if not (ROOT / "kafkalab" / name).exists()]
+    assert named
+    assert [name for name in named if not (ROOT / name if name.startswith("tests/") else ROOT / "kafkalab" / name).exists()] == []
     # The recipes also name tests and generators, some of them without their directory.
     paths = "\n".join(path.as_posix() for top in ("kafkalab", "packaging", "tests") for path in (ROOT / top).rglob("*.py"))
     assert [name for name in re.findall(r"`([a-z_/]+\.py)`", recipes) if f"/{name}" not in paths] == []

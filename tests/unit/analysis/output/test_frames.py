@@ -54,7 +54,7 @@ def test_node_frame(line: str, frame: Frame) -> None:
         ("python", "/Library/Frameworks/Python.framework/Versions/3.12/lib/python3.12/json/decoder.py", ""),
         ("python", "<frozen runpy>", ""),
         ("python", "uvloop/loop.pyx", ""),
-        ("python", "D:\\src\\kafkalab\\runner\\python_hook\\sitecustomize.py", ""),
+        ("python", "D:\\Temp\\kafkalab-python-hook-x1y2z3\\sitecustomize.py", ""),
         ("node", "node:internal/timers", ""),
         ("node", "C:\\shop\\node_modules\\kafkajs\\a.js", ""),
         ("go", "/opt/tools/src/net/http/server.go", "net/http.(*conn).serve"),

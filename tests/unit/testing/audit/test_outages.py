@@ -12,7 +12,7 @@ def test_clients_have_a_second_to_reconnect_between_restarts(monkeypatch):
     host = SimpleNamespace(
         broker_ids=[1, 2, 3],
         restart=lambda broker_id: restarts.append((broker_id, now_s)),
-        wait_until_healthy=lambda timeout: None,
+        check_healthy=lambda: None,
     )
 
     for _ in outages.restart_all(host, first_id=2):

@@ -154,5 +154,7 @@ WINDOWS_JAVA = r"C:\Program Files\Eclipse Adoptium\jdk-21\bin\java.exe"
 )
 def test_a_process_is_described(monkeypatch, executable, command_line, directory, name):
     process = MagicMock(**{"exe.return_value": executable, "cmdline.return_value": command_line, "cwd.return_value": directory})
+    process.environ.return_value = {}
+    process.parent.return_value = None
     monkeypatch.setattr(psutil, "Process", lambda pid: process)
     assert owners.ProcessDescriber().describe(PID).program.name == name

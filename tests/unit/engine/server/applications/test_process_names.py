@@ -292,6 +292,7 @@ def test_the_fallback_name_omits_generated_parts(client_id: str, name: str) -> N
 def test_the_jvm_of_a_pyspark_script_is_named_after_the_script(monkeypatch) -> None:
     def process(command: str, parent: Mock | None) -> Mock:
         answers = {"cmdline": command.split(), "exe": command.split()[0], "name": command.split()[0], "cwd": "/shop", "parent": parent}
+        answers |= {"environ": {}, "username": "user"}
         return Mock(**{f"{method}.return_value": answer for method, answer in answers.items()})
 
     gateway = process(f"{SPARK} pyspark-shell", process("cmd.exe", process("python enrich.py", None)))
