@@ -69,7 +69,8 @@ class ShellJob(ExitStack):
     def __init__(self, command, directory, environment, output):
         super().__init__()
         self._directory = directory
-        (directory / "journal").touch()
+        (directory / "journal").write_bytes(b"")
+        (directory / "status").unlink(missing_ok=True)
         self._keyboard, self._device = os.openpty()
         self.callback(os.close, self._device)
         self._readers = {"screen": self._keyboard}
@@ -88,12 +89,29 @@ class ShellJob(ExitStack):
             self.callback(os.close, descriptor)
         self.callback(self._kill_all)
 
+    @property
+    def screen(self):
+        return self._received["screen"]
+
+    def wait(self, condition, what):
+        """Wait for a condition and return its value. The job's output is read meanwhile."""
+
+        def is_met():
+            self._read()
+            return condition()
+
+        try:
+            return wait_for(is_met, what)
+        except AssertionError as error:
+            error.add_note(f"{self._journal()} { {name: data[-3_000:] for name, data in self._received.items()} }")
+            raise
+
     def expect(self, entry):
         """Wait for an entry in the journal."""
-        self._wait(lambda: entry in self._journal(), entry)
+        self.wait(lambda: entry in self._journal(), entry)
 
     def expect_output(self, text):
-        self._wait(lambda: any(text in received for received in self._received.values()), repr(text))
+        self.wait(lambda: any(text in received for received in self._received.values()), repr(text))
 
     def type(self, keys):
         os.write(self._keyboard, keys)
@@ -110,7 +128,7 @@ class ShellJob(ExitStack):
     def outcome(self, last_entry=None):
         """Wait for the job's end, and for an entry by a process that may outlive it."""
         file = self._directory / "status"
-        self._wait(lambda: file.read_text(encoding="utf-8").endswith("\n"), "the end of the job")
+        self.wait(lambda: file.read_text(encoding="utf-8").endswith("\n"), "the end of the job")
         if last_entry:
             self.expect(last_entry)
         self._read()
@@ -135,17 +153,6 @@ class ShellJob(ExitStack):
         if output == "closed pipe" and name == "stdout":
             os.close(self._readers.pop(name))
         return write_end
-
-    def _wait(self, condition, what):
-        def is_met():
-            self._read()
-            return condition()
-
-        try:
-            wait_for(is_met, what)
-        except AssertionError as error:
-            error.add_note(f"{self._journal()} {self._received}"[:3_000])
-            raise
 
     def _read(self):
         for name, descriptor in self._readers.items():
