@@ -27,14 +27,16 @@ _NAME_END: Final = r"""(?:
     password | passwd | passphrase | secret | token | (?:api|access|secret|private) [._-]? key | auth [._] user [._] info
   | pwd (?! \\?["']? \ ? [=:] \ ? \\?["']? (?:/|[a-z]:[\\/]) )  # The variable PWD is a directory.
 )"""
+# Each level of JSON in a JSON string doubles the backslashes.
+_ESCAPED_QUOTE: Final = r"""\\{1,15}["']"""
 # The closing quote is missing from a line that was cut.
-_QUOTED: Final = r"""[bfru@]? (?:
-    "(?:"")? ((?:\\.|[^"\\\n])+) | '(?:'')? ((?:\\.|[^'\\\n])+) | `([^`\n]+) | \\["'] ((?:(?!\\["']).)+)
+_QUOTED: Final = rf"""[bfru@]? (?:
+    "(?:"")? ((?:\\.|[^"\\\n])+) | '(?:'')? ((?:\\.|[^'\\\n])+) | `([^`\n]+) | {_ESCAPED_QUOTE} ((?:(?!{_ESCAPED_QUOTE}).)+)
 )"""
 _NO_VALUE: Final = r"""
     (?:null|none|nil|undefined|true|false|str|string|\[hidden]) (?![^\s,;)}])
   | [\w.]{1,100} [(\[] ["')]  # Code that fetches the value, such as os.environ["PASSWORD"].
-  | \\["']
+  | \\{1,15}["']
 """
 _PRINTED: Final = re.compile(
     rf"""{_IN_URL}
@@ -43,7 +45,7 @@ _PRINTED: Final = re.compile(
       | (?<![\w-]) --? [\w.-]{{0,60}} {_NAME_END} \ (?: {_QUOTED} | ([^\s"'-] \S*) )
       | {_NAME_END} (?:
             (?: ["'], | _config, | \( | :\ ?\w{{1,20}}\ ?= ) [ \t]{{0,40}} {_QUOTED}
-          | (?:\\?["'])? \]? [ \t]{{0,40}} (?> := | => | ={{1,3}} | :(?!:) ) [ \t]{{0,40}}
+          | (?:\\{{0,15}}["'])? \]? [ \t]{{0,40}} (?> := | => | ={{1,3}} | :(?!:) ) [ \t]{{0,40}}
             (?: {_QUOTED} | (?!{_NO_VALUE}) (\{{ [^}}\n]{{1,200}} \}} | [^\s&;,"']+) )
         )""",
     re.IGNORECASE | re.VERBOSE,

@@ -27,6 +27,8 @@ def given(**variables):
         "{'sasl.password': '%s', 'acks': 1}",
         '{"clientSecret":"%s"}',
         r'"required username=\"shop\" password=\"%s\";"',
+        r'"{\"jaas\": \"required password=\\\"%s\\\";\"}"',
+        r"{\\\"password\\\": \\\"%s\\\"}",
         'config["sasl.password"] = "%s"',
         'props.put("ssl.key.password", "%s");',
         'props.put(SSL_KEY_PASSWORD_CONFIG, "%s");',
