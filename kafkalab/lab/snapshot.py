@@ -131,7 +131,7 @@ class GroupSnapshot(ByFields):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClusterSnapshot(ByFields):
-    """A point-in-time snapshot of the whole cluster. Offsets are at most 50 ms old."""
+    """A point-in-time snapshot of the whole cluster."""
 
     cluster_id: str
     bootstrap_servers: str

@@ -35,7 +35,9 @@ class Launcher(NamedTuple):
 LAUNCHERS = {
     "gradle": Launcher("gradle run", JAVA, "gradle --no-daemon installDist"),
     "maven": Launcher("mvn compile exec:java -Dexec.mainClass=shop.Billing", JAVA, "mvn -q compile exec:help"),
-    "maven-fork": Launcher("mvn compile exec:exec -Dexec.executable=java '-Dexec.args=-cp %classpath shop.Billing'", JAVA, "mvn -q compile exec:help"),
+    "maven-fork": Launcher(
+        "mvn compile exec:exec -Dexec.executable=java '-Dexec.args=-cp %classpath shop.Billing'", JAVA, "mvn -q compile exec:help"
+    ),
     "yarn": Launcher("yarn start", "node/billing.js", NPM_INSTALL),
     "npm": Launcher("npm start", "node/billing.js", NPM_INSTALL),
     "uv": Launcher("uv run billing.py", "python/billing.py", "uv sync"),

@@ -32,7 +32,7 @@ def test_the_case_has_the_name_that_the_user_gave(monkeypatch, tmp_path, given, 
     monkeypatch.setattr("kafkalab.lab.processes.collector.collect_rarely", lambda: None)
     monkeypatch.setattr(import_module("kafkalab.cli.audit"), "logging", MagicMock())
     monkeypatch.setattr(auditor, "audit_cases", run_first_fault)
-    monkeypatch.setattr(trial, "CommandCluster", lambda options: cluster)
+    monkeypatch.setattr(trial, "CommandCluster", lambda options, secrets: cluster)
     monkeypatch.setattr(trial, "_run_application", run_application)
     CliRunner().invoke(commands, ["audit", "--fault", given, "--", sys.executable], catch_exceptions=False)
     setup, *_ = run_application.call_args.args

@@ -21,7 +21,7 @@ with closing(Consumer(config)) as consumer:
         while True:
             if (record := consumer.poll(0.2)) is not None:
                 amount = int(record.value())  # crashes here
-                print(f"charged {amount} in process {os.getpid()}.")
+                print(f"charged {amount} in process {os.getpid()}.")  # noqa: T201
     except KeyboardInterrupt:
         time.sleep(1.5)
         consumer.commit(asynchronous=False)
