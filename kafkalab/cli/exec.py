@@ -16,6 +16,7 @@ from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, wit
 
 if TYPE_CHECKING:
     from kafkalab.lab.options import ClusterOptions
+    from kafkalab.runner.signals import EndRequests
 
 # These exit statuses follow the convention used by `env`, `timeout` and `docker run`.
 EXIT_NO_CLUSTER: Final = 125
@@ -73,19 +74,19 @@ def execute(
     from kafkalab.testing.execution import Execution
 
     collect_rarely()
+    execution = Execution(options, is_quiet=quiet, opens_app=opens_app)
     try:
-        status = Execution(options, is_quiet=quiet, opens_app=opens_app).run(
-            command, templates, has_python_hook=stacks, reads_output=read_output
-        )
+        status = execution.run(command, templates, has_python_hook=stacks, reads_output=read_output)
     except HostError as e:
         fail("exec", str(e), EXIT_NO_CLUSTER)
     except OSError as e:
         fail("exec", cannot_run(command, e), EXIT_CANNOT_RUN)
-    exit_with(status)
+    exit_with(status, execution.end_requests)
 
 
-def exit_with(status: int) -> NoReturn:
-    """Exit with a command's status."""
+def exit_with(status: int, end_requests: EndRequests) -> NoReturn:
+    """Exit as a command did."""
+    end_requests.repeat_interrupt(status)
     # Windows reports crashes as unsigned 32-bit exit codes, but Python expects a signed exit code.
     raise typer.Exit(status - 2**32 if status >= 2**31 else status)
 

@@ -7,7 +7,7 @@ import sys
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import TYPE_CHECKING, Annotated, Final, NoReturn
 
 import typer
 
@@ -72,7 +72,7 @@ def run(
         if log is None and app is None:
             if not command:
                 fail("run", "The command is missing. For example: kafkalab run -- python billing.py", EXIT_USAGE)
-            exit_with(_run_command(lab, command, env, has_python_hook=stacks, stays=stay, reads_output=read_output, is_quiet=quiet))
+            _run_command(lab, command, env, has_python_hook=stacks, stays=stay, reads_output=read_output, is_quiet=quiet)
         if not log or not (app and app.strip()):
             fail("run", "--log and --app go together. For example: kafkalab run --log app.log --app billing", EXIT_USAGE)
         if command or env or stacks or stay or not read_output:
@@ -92,14 +92,15 @@ def _connect(lab: str | None) -> RemoteCluster:
 
 def _run_command(
     lab: str | None, command: list[str], env: list[str] | None, *, has_python_hook: bool, stays: bool, reads_output: bool, is_quiet: bool
-) -> int:
+) -> NoReturn:
     from kafkalab.runner.foreground import ForegroundRun
     from kafkalab.runner.routes import routes_to_own_streams
-    from kafkalab.runner.runner import RunOptions, cannot_run
+    from kafkalab.runner.runner import LEFTOVERS_NOTICE, RunOptions, cannot_run
 
     templates = check_command("run", command, env)
     cluster = _connect(lab)
     started_ms = time.time() * 1000
+    foreground = ForegroundRun(cluster, stays=stays, say=_say)
     try:
         options = RunOptions(
             command=tuple(command),
@@ -109,12 +110,14 @@ def _run_command(
             has_python_hook=has_python_hook,
             can_restart=True,
         )
-        outcome = ForegroundRun(cluster, stays=stays, say=_say).run(options, templates)
+        outcome = foreground.run(options, templates)
     except OSError as e:
         fail("run", cannot_run(command, e), EXIT_CANNOT_RUN)
+    if outcome.has_stopped_leftovers and not is_quiet:
+        _say(LEFTOVERS_NOTICE)
     if outcome.run_id and not is_quiet:
         _print_summary(cluster, outcome.run_id, started_ms=started_ms)
-    return outcome.status
+    exit_with(outcome.status, foreground.end_requests)
 
 
 def _follow_log(lab: str | None, path: str, app: str, *, is_quiet: bool) -> None:

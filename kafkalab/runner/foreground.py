@@ -18,7 +18,7 @@ from kafkalab.runner.log_follower import LogFollower
 from kafkalab.runner.program import Launch
 from kafkalab.runner.remote import RemoteCluster
 from kafkalab.runner.runner import RunListener, Runner, RunOptions
-from kafkalab.runner.signals import NOTIFICATIONS, forwarded_signals, pass_on
+from kafkalab.runner.signals import NOTIFICATIONS, EndRequests, forwarded_signals
 
 if sys.platform != "win32":
     from kafkalab.runner.terminal.modes import SavedModes
@@ -31,6 +31,7 @@ class Outcome(NamedTuple):
     run_id: str
     """Empty if the cluster has stopped, or has never replied."""
     status: int
+    has_stopped_leftovers: bool = False
 
 
 class ForegroundRun(RunListener):
@@ -46,7 +47,7 @@ class ForegroundRun(RunListener):
         self._say = say
         self._runner: Runner | None = None
         self._starts = 0
-        self._signals: list[int] = []
+        self.end_requests = EndRequests()
         """The signals since the program was last started."""
         self._is_running = False
         self._is_cluster_gone = False
@@ -72,16 +73,17 @@ class ForegroundRun(RunListener):
             closing(Runner(options, prepare, self._cluster.report_run, cleanup, self, wait_for_news=self._cluster.wait_for_news)) as runner,
         ):
             self._runner = runner
-            if self._signals:
-                return Outcome("", 128 + self._signals[0])
+            if self.end_requests.first:
+                return Outcome("", 128 + self.end_requests.first)
             runner.start()
             self._done.get()
         status = runner.poll()
-        return Outcome("" if self._is_cluster_gone else runner.run_id, EXIT_CANNOT_RUN if status is None else status)
+        run_id = "" if self._is_cluster_gone else runner.run_id
+        return Outcome(run_id, EXIT_CANNOT_RUN if status is None else status, runner.has_stopped_leftovers)
 
     def on_start(self, run: Run) -> None:
         self._is_running = True
-        self._signals = []
+        self.end_requests = EndRequests()
         self._starts += 1
         if self._starts > 1:
             self._say(f"started {run.name} again")
@@ -92,7 +94,7 @@ class ForegroundRun(RunListener):
             self._modes.restore()
         if will_restart or not self._starts:
             return
-        is_ended_by_user = run.state == "exited" and bool(self._signals)
+        is_ended_by_user = run.state == "exited" and bool(self.end_requests.first)
         if is_ended_by_user or self._is_cluster_gone or not (self._stays or run.state == "stopped" or run.failure):
             self._done.put(None)
         elif run.failure:
@@ -113,10 +115,10 @@ class ForegroundRun(RunListener):
         if number in NOTIFICATIONS and runner is not None and runner.run.is_running:
             runner.notify(number)
             return
-        self._signals.append(number)
         if runner is not None and runner.run.state == "running":
-            pass_on(runner, number, len(self._signals))
+            self.end_requests.add(number, runner)
         else:
+            self.end_requests.add(number, None)
             self._done.put(None)
 
 

@@ -84,12 +84,17 @@ class Program:
         self._is_stopping = False
         self._is_hurried = False
         self._is_gone = False
+        self.has_stopped_leftovers = False
         self._watcher = threading.Thread(target=self._watch, name="kafkalab-processes", daemon=True)
         self._watcher.start()
 
     @property
     def pids(self) -> tuple[int, ...]:
         return self._members.pids
+
+    @property
+    def reads_keys(self) -> bool:
+        return self._command.reads_keys and not self._exited.is_set()
 
     def add_clients(self, pids: Collection[int]) -> None:
         """Take the processes that have connected to the cluster with this start's id."""
@@ -155,6 +160,7 @@ class Program:
         return list(dict.fromkeys([*self._members.services(), *self._members.in_group()]))
 
     def _end_leftovers(self) -> None:
+        self.has_stopped_leftovers = not self._is_ending
         # A process that a stopping program has started is part of its shutdown.
         if not self._is_stopping:
             self._ask_to_exit(self._leftovers, skips_asked=True)

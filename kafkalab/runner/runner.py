@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from kafkalab.runner.python_hook import PythonHook
 
 CLOSE_GRACE_S: Final = 5.0
+LEFTOVERS_NOTICE: Final = "stopped the processes that the command left running."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -121,6 +122,16 @@ class Runner:
     def run_id(self) -> str:
         """The id that the cluster has given the run. Empty until it has replied."""
         return self._reporter.run_id
+
+    @property
+    def reads_keys(self) -> bool:
+        """Whether the program was reading single keys at the latest Ctrl+C."""
+        return (program := self._program) is not None and program.reads_keys
+
+    @property
+    def has_stopped_leftovers(self) -> bool:
+        """Whether the latest start exited by itself, and processes that it left running had to be stopped."""
+        return (program := self._program) is not None and program.has_stopped_leftovers
 
     def start(self) -> None:
         """Start the program, unless it is running. A failure is also reported to the cluster.

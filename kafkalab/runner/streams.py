@@ -24,6 +24,7 @@ class Command(Protocol):
     pid: int
     target: int
     group: int | None
+    reads_keys: bool
 
     def wait(self) -> int: ...
 

@@ -15,8 +15,8 @@ from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.signals import handle_signals
 from kafkalab.runner.routes import routes_to_own_streams
-from kafkalab.runner.runner import Runner, RunOptions
-from kafkalab.runner.signals import NOTIFICATIONS, forwarded_signals, pass_on
+from kafkalab.runner.runner import LEFTOVERS_NOTICE, Runner, RunOptions
+from kafkalab.runner.signals import NOTIFICATIONS, EndRequests, forwarded_signals
 from kafkalab.testing.command_cluster import CommandCluster
 from kafkalab.testing.live_window import KEPT_NOTICE, LiveWindow
 from kafkalab.testing.report import application_lines, has_connected
@@ -37,7 +37,7 @@ class Execution:
         self._opens_app = opens_app
         self._options = options
         self._lock = threading.Lock()
-        self._signals: list[int] = []
+        self.end_requests = EndRequests()
         self._runner: Runner | None = None
 
     def run(self, command: Sequence[str], templates: Mapping[str, str], *, has_python_hook: bool = False, reads_output: bool = True) -> int:
@@ -56,15 +56,17 @@ class Execution:
             cluster.start()
             window = None
             if self._opens_app:
-                window = LiveWindow(cluster.host, is_cancelled=lambda: bool(self._signals), follows_command=True)
+                window = LiveWindow(cluster.host, is_cancelled=lambda: bool(self.end_requests.first), follows_command=True)
                 cleanup.callback(window.close)
             with self._lock:
-                if self._signals:
-                    return 128 + self._signals[0]
+                if self.end_requests.first:
+                    return 128 + self.end_requests.first
                 runner = self._runner = cluster.launch(run, templates)
             with closing(runner):
                 status = runner.wait()
             lines = self._report(cluster.host, runner.run.pid, status)
+            if runner.has_stopped_leftovers and not self._is_quiet:
+                lines.insert(0, f"kafkalab exec: {LEFTOVERS_NOTICE}")
             if window is not None:
                 cluster.host.hub.emit(CommandExited(at_ms=time.time() * 1000, node_id=-1, status=status))
             if status and (record := self._options.record) is not None and record.path is not None:
@@ -72,7 +74,7 @@ class Execution:
 
                 cluster.host.note_failure(record.title, f"exit status {status}")
                 lines.append(f"kafkalab exec: recording: {open_command_line(record.path)}")
-            if status and window is not None and window.is_open and not self._signals:
+            if status and window is not None and window.is_open and not self.end_requests.first:
                 lines.append(f"kafkalab exec: exit status {status}. {KEPT_NOTICE}")
             # Return the command's status even if stderr is closed.
             with suppress(OSError):
@@ -99,6 +101,4 @@ class Execution:
             if number in NOTIFICATIONS and self._runner is not None and self._runner.run.is_running:
                 self._runner.notify(number)
                 return
-            self._signals.append(number)
-            if self._runner is not None:
-                pass_on(self._runner, number, len(self._signals))
+            self.end_requests.add(number, self._runner)

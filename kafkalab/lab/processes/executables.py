@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 WINDOWS_EXTENSIONS: Final = (".com", ".exe", ".bat", ".cmd")
@@ -23,6 +23,18 @@ def find_executable(name: str, environment: Mapping[str, str] = os.environ, dire
         if os.path.dirname(name):
             return shutil.which(os.path.join(directory, name.removeprefix("./")) if directory else name)
         return shutil.which(name, path=os.pathsep.join(os.path.join(directory, each) for each in os.get_exec_path(environment)))
+
+
+def startable(command: Sequence[str], environment: Mapping[str, str]) -> list[str]:
+    """Return a command with the path of its executable, where the system would not find the same file. Programs print their first word.
+
+    Windows does not find scripts such as ``mvn.cmd``, and other systems search the program's ``PATH`` instead of this process's.
+    """
+    name, *arguments = command
+    path = find_executable(name)
+    if path is None or (sys.platform != "win32" and path == find_executable(name, environment) and os.path.isabs(path)):
+        return list(command)
+    return [path, *arguments]
 
 
 def find_on_windows(name: str, environment: Mapping[str, str] = os.environ, directory: str = "") -> str | None:

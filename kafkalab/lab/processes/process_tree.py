@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from kafkalab.lab.processes.batch_files import batch_call, is_batch_file
-from kafkalab.lab.processes.executables import find_executable
+from kafkalab.lab.processes.executables import startable
 
 
 class Streams(NamedTuple):
@@ -46,9 +46,8 @@ class ProcessTree:
         is_background = streams.is_background
         # An interactive command must stay in this process group, because only the foreground group can read from the terminal and receive
         # Ctrl+C and Ctrl+Z.
-        self._shares_terminal = (not is_background or sys.platform == "win32") and _is_in_foreground()
-        # Resolve the executable explicitly, because Windows would not find scripts such as mvn.cmd or gradlew.bat.
-        command = [find_executable(command[0]) or command[0], *command[1:]]
+        self._shares_terminal = (not is_background or sys.platform == "win32") and is_foreground_job()
+        command = startable(command, environment)
         if sys.platform == "win32" and is_batch_file(command[0]):
             command, environment = batch_call(command, environment)
         self._process = subprocess.Popen(
@@ -69,6 +68,8 @@ class ProcessTree:
         """The id to pass to :func:`os.kill`. It addresses the whole process group if the command runs in a separate group."""
         self.group = None if self._shares_terminal else self._process.pid
         """The command's process group, unless it shares this process's."""
+        self.reads_keys = False
+        """Whether the command is known to read single keys, as a pager or a line editor does."""
         self._job = _join_job(self._process.pid)
 
     def wait(self) -> int:
@@ -140,7 +141,7 @@ if sys.platform == "win32":
     _BREAKAWAY_OK = 0x0800
     _SET_QUOTA_AND_TERMINATE = 0x0101
 
-    def _is_in_foreground() -> bool:
+    def is_foreground_job() -> bool:
         """Whether this process is in the terminal's foreground. Always True on Windows, where a console sends Ctrl+C to all attached
         processes.
         """
@@ -159,7 +160,8 @@ if sys.platform == "win32":
 
 else:
 
-    def _is_in_foreground() -> bool:
+    def is_foreground_job() -> bool:
+        """Whether this process is in the terminal's foreground, so that it receives Ctrl+C."""
         for descriptor in range(3):
             with suppress(OSError):
                 return os.tcgetpgrp(descriptor) == os.getpgrp()

@@ -15,9 +15,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from kafkalab.lab.processes.executables import find_executable
+from kafkalab.lab.processes.executables import startable
 from kafkalab.lab.processes.process_tree import Streams, shell_status
 from kafkalab.runner.terminal.controlling import ControllingTerminal
+from kafkalab.runner.terminal.modes import Modes
 
 assert sys.platform != "win32"
 
@@ -35,6 +36,7 @@ class TerminalSession:
         self._typed: set[int] = set()
         """The signals that the command has got from a key, and that are on their way to this process too."""
         self._has_exited = False
+        self.reads_keys = False
         ours, theirs = socket.socketpair()
         with ours, theirs:
             theirs.set_inheritable(True)
@@ -47,7 +49,7 @@ class TerminalSession:
                 start_new_session=True,
             )
             self._link = ours.makefile("rwb")
-        launch = {"command": [find_executable(command[0]) or command[0], *command[1:]], "environment": dict(environment)}
+        launch = {"command": startable(command, environment), "environment": dict(environment)}
         self._link.write(json.dumps(launch).encode() + b"\n")
         self._link.flush()
         started = self._receive()
@@ -94,6 +96,8 @@ class TerminalSession:
     def _share_signal(self, number: int, group: int) -> None:
         """Send a key's signal to this process's job as well, which may include a script or ``make``."""
         if group == self.group:
+            # The key has not arrived yet. A line editor changes the modes while it handles the signal.
+            self.reads_keys = not Modes.of(self._terminal.read_end).reads_lines
             self._typed.add(number)
             os.killpg(0, number)
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 import pytest
 
+from kafkalab.runner.runner import LEFTOVERS_NOTICE
 from tests.support.shell_job import NOTE, ShellJob
 
 pytestmark = [pytest.mark.integration, pytest.mark.skipif(sys.platform == "win32", reason="POSIX terminals and signals")]
@@ -62,6 +63,12 @@ def press_signal_keys(job):
     job.type(b"\x03")
     job.expect("SIGINT")
     job.send(signal.SIGTERM)
+
+
+def interrupt_four_times(job):
+    for number in range(4):
+        job.expect(f"prompt {number}")
+        job.type(b"\x03")
 
 
 def suspend_and_type(job):
@@ -142,6 +149,16 @@ note("ready")
 note(open(os.ttyname(2), "rb").read(4).hex())
 termios.tcsetattr(2, termios.TCSANOW, before)
 """
+LINE_EDITOR = """
+import tty
+before = termios.tcgetattr(0)
+tty.setcbreak(0)
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])
+for number in range(4):
+    note("prompt", number)
+    signal.sigwait([signal.SIGINT])
+termios.tcsetattr(0, termios.TCSANOW, before)
+"""
 # As with Yarn, the launcher exits at once on Ctrl+C. Any further signal would end the service before it has closed.
 LAUNCHER = """
 if os.fork():
@@ -192,8 +209,15 @@ CASES = {
     "job control": Case(BASH, ["ready", "1"], ("terminal",), control_jobs, needs="bash"),
     "launcher": Case(LAUNCHER, ["launched", "ready", "closed"], WITH_KEYBOARD, types(b"\x03")),
     "script": Case(INTERRUPTED, ["ready", "trapped"], ("terminal",), types(b"\x03"), script="trap 'echo trapped >&9' INT; \"$@\""),
+    "loop": Case(INTERRUPTED, ["ready"], ("terminal", "pipe"), types(b"\x03"), script='"$@"; echo continued >&9', needs="bash"),
+    "line editor": Case(LINE_EDITOR, [f"prompt {number}" for number in range(4)], ("terminal",), interrupt_four_times),
     "leftovers": Case(LEAVES_PROCESSES, [], cleaned_up=frozenset({"worker"})),
 }
+
+
+def environment_for(lab):
+    variables = {"KAFKALAB_URL": lab.control_url, "KAFKALAB_TOKEN": lab.control_token, "TERM": "xterm", "LESS": "", "LESSHISTFILE": "-"}
+    return os.environ | variables
 
 
 def outcome_of(case, wrapper, output, lab, directory):
@@ -203,9 +227,8 @@ def outcome_of(case, wrapper, output, lab, directory):
     if wrapper:
         command = [sys.executable, "-m", "kafkalab", *WRAPPERS[wrapper], "--quiet", "--", *command]
     if case.script:
-        command = ["sh", "-c", case.script, "sh", *command]
-    variables = {"KAFKALAB_URL": lab.control_url, "KAFKALAB_TOKEN": lab.control_token, "TERM": "xterm", "LESS": "", "LESSHISTFILE": "-"}
-    with ShellJob(command, directory, os.environ | variables, output) as job:
+        command = ["bash" if case.needs == "bash" else "sh", "-c", case.script, "sh", *command]
+    with ShellJob(command, directory, environment_for(lab), output) as job:
         case.drive(job)
         return job.outcome(*case.journal[-1:])
 
@@ -220,6 +243,22 @@ def test_a_program_behaves_as_it_does_without_kafkalab(lab, tmp_path, name, outp
     assert direct.journal == case.journal
     assert direct.survivors >= case.cleaned_up
     assert outcome_of(case, wrapper, output, lab, tmp_path / wrapper) == direct._replace(survivors=direct.survivors - case.cleaned_up)
+
+
+@pytest.mark.parametrize("wrapper", WRAPPERS)
+@pytest.mark.parametrize("output", ["terminal", "pipe"])
+def test_a_program_gets_its_name_as_it_was_typed(lab, tmp_path, wrapper, output):
+    command = [sys.executable, "-m", "kafkalab", *WRAPPERS[wrapper], "--", "sh", "-c", "echo $0 >&9"]
+    with ShellJob(command, tmp_path, environment_for(lab), output) as job:
+        assert job.outcome().journal == ["sh"]
+
+
+@pytest.mark.parametrize("wrapper", WRAPPERS)
+@pytest.mark.parametrize(("script", "is_reported"), [("nohup sleep 600 &", True), ("true", False)])
+def test_stopped_leftovers_are_reported(lab, tmp_path, wrapper, script, is_reported):
+    command = [sys.executable, "-m", "kafkalab", *WRAPPERS[wrapper], "--", "sh", "-c", script]
+    with ShellJob(command, tmp_path, environment_for(lab), "ci") as job:
+        assert (LEFTOVERS_NOTICE.encode() in job.outcome().stderr) == is_reported
 
 
 @pytest.mark.parametrize("output", EVERYWHERE)
