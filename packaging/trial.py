@@ -34,9 +34,9 @@ def done(what: str) -> None:
 
 
 def solve_exercise(folder: Path) -> None:
-    """Complete the Python starter of :data:`EXERCISE`."""
+    """Complete the Python starter of :data:`EXERCISE`. The solution prints characters that no single code page has."""
     starter = folder / "invoices.py"
-    starter.write_text(starter.read_text(encoding="utf-8") + _SOLUTION, encoding="utf-8")
+    starter.write_text(starter.read_text(encoding="utf-8") + 'print("✅ 배송")\n' + _SOLUTION, encoding="utf-8")
 
 
 def require(holds: bool, what: str) -> None:

@@ -35,8 +35,6 @@ ARGUMENTS = [
     "two words",
     "",
     "^(x)!",
-    "%PATH%",
-    "a%20b",
     '{"a":"b&c"}',
     "C:\\a b\\",
 ]
@@ -49,6 +47,12 @@ def launcher_of(directory, source):
     (directory / "launch").write_text(f'#!/bin/sh\n"{sys.executable}" main.py "$@"\n', encoding="utf-8")
     (directory / "launch").chmod(0o755)
     return "./launch"
+
+
+def cmd_expands_values(directory):
+    (directory / "probe.cmd").write_text("@echo %OUTER%\n", encoding="utf-8")
+    variables = os.environ | {"OUTER": "%INNER%", "INNER": "expanded"}
+    return b"expanded" in subprocess.run([directory / "probe.cmd"], env=variables, input=b"", capture_output=True, check=True).stdout
 
 
 def printed(lab, directory):
@@ -79,6 +83,14 @@ def test_python_prints_any_character(lab, background, tmp_path):
 def test_arguments_pass_through_a_launcher(lab, background, tmp_path):
     launcher = launcher_of(tmp_path, "import json, sys; print(json.dumps(sys.argv[1:]))")
     assert output_of(lab, background, [launcher, *ARGUMENTS], tmp_path) == [json.dumps(ARGUMENTS)]
+
+
+@pytest.mark.integration
+def test_percent_signs_pass_through_a_launcher(lab, background, tmp_path):
+    if sys.platform == "win32" and cmd_expands_values(tmp_path):
+        pytest.skip("Wine's cmd expands variables in a variable's value, so no quoting can keep a percent sign")
+    launcher = launcher_of(tmp_path, "import sys; print(*sys.argv[1:])")
+    assert output_of(lab, background, [launcher, "%PATH%", "a%20b"], tmp_path) == ["%PATH% a%20b"]
 
 
 @pytest.mark.integration
