@@ -273,6 +273,18 @@
       <source>KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.</source>
       <translation>KafkaLab은 멤버를 가끔만 조회하므로, 참여 직후 비정상 종료하는 멤버는 놓칠 수 있습니다.</translation>
     </message>
+    <message>
+      <source>Records have waited for a commit longer than usual. It may be busy, or may have stopped working.</source>
+      <translation>레코드가 평소보다 오래 커밋을 기다리고 있습니다. 바쁜 상태이거나 작업을 멈췄을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>An open transaction hides its next records. It is blocked if it uses read_committed.</source>
+      <translation>열린 트랜잭션이 다음 레코드를 가리고 있습니다. read_committed를 사용한다면 차단된 상태입니다.</translation>
+    </message>
+    <message>
+      <source>It has no committed offsets, so KafkaLab cannot tell whether it processes its records.</source>
+      <translation>커밋된 오프셋이 없어 KafkaLab은 레코드가 처리되고 있는지 알 수 없습니다.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/analysis/applications/polled/watch.py</name>

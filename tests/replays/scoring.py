@@ -58,7 +58,8 @@ def polled_scores(run: RecordedRun, samples: Mapping[str, Sequence[PolledSample]
     for subject in run.subjects:
         if run.polled_frames and habits_of(subject.library).commit_s and subject.library != "share-consumer":
             fault = _as_polled(subject)
-            scores.append(_score(subject, "attached", fault, [polled_statement(fault, sample) for sample in samples[subject.name]]))
+            said = [polled_statement(fault, sample, _all_committed_s(subject, sample.at_s)) for sample in samples[subject.name]]
+            scores.append(_score(subject, "attached", fault, said))
     return scores
 
 
@@ -96,10 +97,18 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
         yield Statement(sample.at_s, sample.is_certain, is_found, is_alarm, next(iter(false), ""))
 
 
-def _about_fault(subject: Subject, fault: Fault, sample: Sample, all_committed_s: float) -> Iterator[str]:
+def _all_committed_s(subject: Subject, at_s: float) -> float:
+    """Return the last time until ``at_s`` at which a service had committed every record."""
+    return max((at_ms / 1000 for at_ms, truth in subject.truths if at_ms <= at_s * 1000 and not truth.uncommitted), default=0.0)
+
+
+def _may_be_unnoticed(fault: Fault, at_s: float, all_committed_s: float) -> bool:
     # A hang leaves no trace while every record is committed, as it is if auto-commit has passed the last one.
-    is_unnoticed = fault.status not in HALTS or sample.at_s - max(fault.since_ms / 1000, all_committed_s) <= UNNOTICED_S
-    allowed = (fault.status, "ok", "waiting") if is_unnoticed else (fault.status,)
+    return fault.status not in HALTS or at_s - max(fault.since_ms / 1000, all_committed_s) <= UNNOTICED_S
+
+
+def _about_fault(subject: Subject, fault: Fault, sample: Sample, all_committed_s: float) -> Iterator[str]:
+    allowed = (fault.status, "ok", "waiting") if _may_be_unnoticed(fault, sample.at_s, all_committed_s) else (fault.status,)
     if sample.is_certain and sample.status not in allowed:
         yield f"status {sample.status}"
     for exception in filter(None, (finding.exception for finding in sample.findings)):
@@ -131,7 +140,7 @@ def _as_polled(subject: Subject) -> Fault | None:
     return fault._replace(status="stopped") if fault.status == "exited" else fault
 
 
-def polled_statement(fault: Fault | None, sample: PolledSample) -> Statement:
+def polled_statement(fault: Fault | None, sample: PolledSample, all_committed_s: float = 0.0) -> Statement:
     status = sample.status
     fault = _active(fault, sample.at_s)
     true = () if fault is None else (fault.status,)
@@ -139,7 +148,8 @@ def polled_statement(fault: Fault | None, sample: PolledSample) -> Statement:
         # A hung member can be removed from its group, and a dead one stays until its session expires.
         true = ("stuck", "stopped")
     is_wrong = status.status not in ("ok", *true)
-    falsehood = f"status {status.status}" if is_wrong and status.is_certain else ""
+    is_missed = status.status == "ok" and fault is not None and not _may_be_unnoticed(fault, sample.at_s, all_committed_s)
+    falsehood = f"status {status.status}" if (is_wrong or is_missed) and status.is_certain else ""
     named = _NAMED_OFFSET.search("" if status.record is None else status.record.oddity)
     if named and (fault is None or (status.partition, int(named[1])) != (fault.partition, fault.offset)):
         falsehood = "innocent record"

@@ -1,6 +1,7 @@
 """Replays each recorded run, and compares what the judges say with what its programs reported."""
 
 import pytest
+from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 
 from tests.replays.history import history
 from tests.replays.replay import INPUTS, replay_local, replay_polled
@@ -10,6 +11,26 @@ from tests.replays.scoring import HEADING, format_score, local_scores, polled_sc
 
 RUNS = run_names()
 LONG_RUN = "rare-commits"
+KNOWN_MISSES = {
+    "bugs-kafka-go": {
+        ("kafka-go-first-hang", "attached"): (
+            "It never commits, so only records that arrive after the first look count. The run ends before they have waited for 30 s."
+        ),
+    },
+    "bugs-kafkajs": {
+        ("kafkajs-first-hang", "attached"): (
+            "Its member is removed for missed heartbeats before its first commit. Without members and offsets, a group has no topics."
+        ),
+    },
+}
+"""For each run, the services whose fault a judge never finds, and why."""
+
+
+class RunSnapshot(SingleFileSnapshotExtension):
+    """Keeps each run's snapshot in its own text file."""
+
+    file_extension = "txt"
+    _write_mode = WriteMode.TEXT
 
 
 def falsehoods(scores):
@@ -25,6 +46,10 @@ def test_each_scenario_is_recorded():
     assert sorted(SCENARIOS) == RUNS
 
 
+def test_each_known_miss_is_in_a_recorded_run():
+    assert set(KNOWN_MISSES) <= set(RUNS)
+
+
 def test_the_runs_take_less_than_ten_megabytes():
     assert sum(path.stat().st_size for path in DIRECTORY.iterdir()) < 10_000_000
 
@@ -35,19 +60,19 @@ def check_run(name, snapshot):
     polled = replay_polled(run)
     scores = [*local_scores(run, local), *polled_scores(run, polled)]
     assert falsehoods(scores) == {}
-    assert [score.service for score in scores if score.judge == "local" and score.truth != "healthy" and score.found_s is None] == []
-    assert "\n".join([HEADING, *map(format_score, scores)]) == snapshot
+    missed = {(score.service, score.judge) for score in scores if score.truth != "healthy" and score.found_s is None}
+    assert missed == set(KNOWN_MISSES.get(name, ()))
     lines = [line for subject in run.subjects for line in history(run, subject, local[subject.name], polled[subject.name])]
-    assert "\n".join(lines) == snapshot(name="history")
+    assert "\n".join([HEADING, *map(format_score, scores), "", *lines, ""]) == snapshot(extension_class=RunSnapshot)
 
 
 @pytest.mark.parametrize("name", [name for name in RUNS if name != LONG_RUN])
-def test_a_run_gets_no_false_statement_and_each_fault_is_found(name, snapshot):
+def test_a_run_is_judged_truthfully(name, snapshot):
     check_run(name, snapshot)
 
 
 @pytest.mark.integration
-def test_the_long_run_gets_no_false_statement_and_each_fault_is_found(snapshot):
+def test_the_long_run_is_judged_truthfully(snapshot):
     """Too slow for ``make test``. As a deselected case of the test above, its snapshots would be reported as unused."""
     check_run(LONG_RUN, snapshot)
 

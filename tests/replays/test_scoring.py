@@ -53,6 +53,10 @@ def test_a_local_statement(fault, sample, falsehood):
     [
         (None, GroupStatus(status="stuck"), "status stuck"),
         (None, GroupStatus(status="stuck", doubt="It may be busy."), ""),
+        (None, GroupStatus(), ""),
+        (HANG, GroupStatus(), "status ok"),
+        (HANG, GroupStatus(doubt="It may be busy."), ""),
+        (HANG._replace(since_ms=120_000), GroupStatus(), ""),
         (HANG, GroupStatus(status="stopped"), ""),
         (HANG, GroupStatus(status="falling-behind"), "status falling-behind"),
         (HANG, GroupStatus(status="stuck", partition=1, record=WaitingRecord(3, None, "The record at offset 7 is odd.")), ""),
@@ -65,3 +69,7 @@ def test_a_local_statement(fault, sample, falsehood):
 )
 def test_an_attached_statement(fault, status, falsehood):
     assert polled_statement(fault, PolledSample(130, status)).falsehood == falsehood
+
+
+def test_an_attached_ok_is_not_false_while_a_hung_group_has_committed_every_record():
+    assert polled_statement(HANG, PolledSample(130, GroupStatus()), all_committed_s=125).falsehood == ""

@@ -50,7 +50,7 @@ class GroupStatus(ByFields):
 
     status: GroupCondition = "ok"
     doubt: str = ""
-    """A sentence that gives the harmless explanation. Empty if the judgment is certain."""
+    """A sentence that gives the other explanation, which for a problem is the harmless one. Empty if the judgment is certain."""
     topic: str = ""
     partition: int = -1
     other_partitions: int = 0

@@ -8,10 +8,9 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.deliveries import RECORDS_AFTER
 from kafkalab.analysis.applications.odd_records import find_odd_record
-from kafkalab.analysis.applications.pace import LATE_MS_MIN
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGroup, PolledTopic
-from kafkalab.analysis.applications.polled.verdicts import is_abandoned
+from kafkalab.analysis.applications.polled.verdicts import is_abandoned, late_after_ms
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import BatchHeader, Record, iter_headers, records_of
 from kafkalab.engine.telemetry.group_statuses import WaitingRecord
@@ -34,12 +33,7 @@ def places_to_look_up(group: PolledGroup) -> Iterator[Place]:
         is_unsubscribed = topic.attendance.active_ms is None and bool(group.member_ids)
         if is_unsubscribed or is_abandoned(topic, group.read_ms):
             continue
-        is_unattended = topic.attendance.active_ms != group.read_ms
-        # Members that have left will not commit, however rarely they used to.
-        late_ms = LATE_MS_MIN if group.has_left(topic) else pace.rhythm.late_ms(group.commit_ms_min)
-        if is_unattended and not topic.has_leftovers:
-            late_ms = max(late_ms, topic.attendance.returns.late_ms(0.0))
-        yield from _unread_places(group, topic, late_ms)
+        yield from _unread_places(group, topic, late_after_ms(group, topic, pace))
 
 
 def _unread_places(group: PolledGroup, topic: PolledTopic, late_ms: float) -> Sequence[Place]:

@@ -90,6 +90,7 @@ class Sampling:
         self._note_rewind()
         group.coordinator_id = level.coordinator_id
         group.read_ms = self._now_ms
+        group.step_ms = self._step_ms
 
     def _known_topic(self, name: str, sample: TopicSample) -> PolledTopic:
         """Return a topic's state, which starts again if the topic was recreated."""
@@ -105,6 +106,7 @@ class Sampling:
         before = topic.places
         moves = {number: _moved(before[number], sample) for number, sample in samples.items() if number in before}
         committers = {self._owner(name, number) for number, moved in moves.items() if moved}
+        topic.has_records = any(sample.readable for sample in samples.values())
         topic.places = {}
         for number, sample in samples.items():
             old = before.get(number)

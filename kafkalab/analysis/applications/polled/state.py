@@ -96,6 +96,7 @@ class PolledTopic:
     places: dict[int, Place] = field(default_factory=dict)
     attendance: Attendance = field(default_factory=Attendance)
     status: GroupStatus = field(default_factory=GroupStatus)
+    has_records: bool = False
 
     @property
     def is_uncommitted(self) -> bool:
@@ -132,6 +133,8 @@ class PolledGroup:
     """When it last had members."""
     replaced_ms: deque[float] = field(default_factory=lambda: deque(maxlen=REPLACEMENTS_MIN))
     """The last times at which it had members that have all been replaced since."""
+    step_ms: float = 0.0
+    """The time between its last two samples."""
     commit_ms_min: float = 0.0
     has_caught_up: bool = False
     """Whether it has been seen at the very end of a partition. A group that commits one record too few never is."""

@@ -27,6 +27,9 @@ _UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these off
 _NEVER_COMMITTED: Final = translatable("It has never committed there. Its handler may be blocked, or it may not commit at all.")
 _MAY_BE_DEPLOYING: Final = translatable("Its members may be restarting one after another.")
 _MAY_BE_MISSED: Final = translatable("KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.")
+_MAY_HAVE_HALTED: Final = translatable("Records have waited for a commit longer than usual. It may be busy, or may have stopped working.")
+_MAY_BE_BLOCKED: Final = translatable("An open transaction hides its next records. It is blocked if it uses read_committed.")
+_NO_COMMITS: Final = translatable("It has no committed offsets, so KafkaLab cannot tell whether it processes its records.")
 
 
 def judge_group(group: PolledGroup) -> GroupStatus:
@@ -34,8 +37,16 @@ def judge_group(group: PolledGroup) -> GroupStatus:
     for name, pace in group.pace.topics.items():
         topic = group.topics[name]
         topic.status = _TopicJudge(group, topic, pace).judge()
-    statuses = (topic.status for topic in group.topics.values())
-    return replace(min(statuses, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=_OK), rewind=group.rewind)
+    statuses = (topic.status for topic in group.topics.values() if topic.status != _OK)
+    without_problem = GroupStatus(doubt=_NO_COMMITS) if _is_unmeasured(group) else _OK
+    worst = min(statuses, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=without_problem)
+    return replace(worst, rewind=group.rewind)
+
+
+def _is_unmeasured(group: PolledGroup) -> bool:
+    """Whether a group may have records to process, and no offset that shows its progress. Without members, its topics are unknown."""
+    topics = group.topics.values()
+    return all(topic.is_uncommitted for topic in topics) and (not group.member_ids or any(topic.has_records for topic in topics))
 
 
 def is_abandoned(topic: PolledTopic, now_ms: float) -> bool:
@@ -44,6 +55,17 @@ def is_abandoned(topic: PolledTopic, now_ms: float) -> bool:
         return False
     places = topic.places.values()
     return any(_age_ms(place, now_ms) >= ABANDONED_MS or place.position.offset < place.start < place.end for place in places)
+
+
+def late_after_ms(group: PolledGroup, topic: PolledTopic, pace: TopicPace) -> float:
+    """Return how long a topic's records must have been seen waiting for that to be longer than usual."""
+    # Members that have left will not commit, however rarely they used to.
+    late_ms = LATE_MS_MIN if group.has_left(topic) else pace.rhythm.late_ms(group.commit_ms_min)
+    is_unattended = topic.attendance.active_ms != group.read_ms
+    if is_unattended and not topic.has_leftovers:
+        late_ms = max(late_ms, topic.attendance.returns.late_ms(0.0))
+    # A wait can have begun right after the sample before the one that showed it.
+    return max(LATE_MS_MIN, late_ms - group.step_ms)
 
 
 def needs_members(group: PolledGroup) -> bool:
@@ -78,7 +100,18 @@ class _TopicJudge:
         self._waiting = [place for place in looked_up if waiting_records(group, place)]
 
     def judge(self) -> GroupStatus:
-        return self._stop() or self._rebalance() or self._stall() or self._blocked() or self._growth() or self._first_answer() or _OK
+        problem = self._stop() or self._rebalance() or self._stall() or self._blocked() or self._growth() or self._first_answer()
+        return problem or GroupStatus(doubt=self._doubt_of_ok())
+
+    def _doubt_of_ok(self) -> str:
+        """Say why a group without a problem is not known to work. This marks nothing, so it needs no record that was looked up."""
+        topic = self._topic
+        places = topic.places.values()
+        late_ms = late_after_ms(self._group, topic, self._pace)
+        if any(self._now_ms - place.since_ms >= late_ms and waiting_records(self._group, place) for place in places):
+            return _MAY_HAVE_HALTED
+        is_blocked = any(place.blocked_since_ms is not None and self._now_ms - place.blocked_since_ms >= LATE_MS_MIN for place in places)
+        return _MAY_BE_BLOCKED if is_blocked and topic.attendance.has_members else ""
 
     def _stop(self) -> GroupStatus | None:
         attendance = self._topic.attendance
@@ -109,7 +142,7 @@ class _TopicJudge:
         is_old = any(_age_ms(place, self._now_ms) >= OLD_RECORD_MS for place in self._waiting)
         if self._waiting and (is_old or self._topic.attendance.away_ms >= OLD_RECORD_MS):
             return self._at(self._waiting, "stopped", MAY_COME_BACK)
-        return _OK
+        return GroupStatus(doubt=self._doubt_of_ok())
 
     def _rebalance(self) -> GroupStatus | None:
         unrest = self._group.unrest

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final
 
-from kafkalab.ui.language import tr
+from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.states import Tone
@@ -29,6 +29,8 @@ def _lag_remarks(cluster: ClusterModel, group: Group) -> Iterator[str]:
     if hidden := hidden_topics(cluster, group):
         text = tr("The offsets in {topics} are unknown. This user may lack the permission to describe topics.")
         yield text.format(topics=join_names(hidden))
+    if group.status is not None and group.status.status == "ok" and group.status.doubt:
+        yield tr_message(group.status.doubt)
     assigned = group.assigned_topics
     if group.is_rebalancing or not assigned:
         return

@@ -20,6 +20,7 @@ from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.lab.attached.rounds import Round
 from kafkalab.lab.attached.statuses import SAMPLE_MS_MIN, StatusKeeper
 from kafkalab.lab.attached.waiting_records import RecordFinder
+from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import Link
@@ -110,6 +111,14 @@ def test_a_stuck_group_is_marked_and_leads_to_its_record_with_one_fetch() -> Non
     assert entry.since_ms == LONG_AGO_MS
     assert shown_health(attached.model, attached.findings).link == Link.group("billing")
     assert attached.requests == [ApiKey.FETCH]
+
+
+def test_an_uncertain_ok_is_a_note_on_the_page_of_its_group_and_no_entry() -> None:
+    attached = Attached(b"")
+    attached.committed = None
+    assert attached.poll().ranks == []
+    group = attached.model.groups["billing"]
+    assert group_note(attached.model, group).headline == group.status.doubt
 
 
 def test_a_malformed_record_behind_the_committed_offset_is_the_one_that_is_shown() -> None:

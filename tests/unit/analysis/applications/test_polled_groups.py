@@ -48,8 +48,11 @@ class Group:
 
     @property
     def verdicts(self) -> list[str]:
-        """The verdicts in the order in which they first appeared. An uncertain one ends with a question mark."""
+        """The verdicts in the order in which they first appeared. An uncertain problem ends with a question mark."""
         return list(dict.fromkeys(map(verdict_of, self.statuses.values())))
+
+    def certainly_ok_after(self, start_s: int) -> set[bool]:
+        return {status == GroupStatus() for second, status in self.statuses.items() if second >= start_s}
 
     @property
     def last(self) -> GroupStatus:
@@ -111,7 +114,8 @@ class Group:
 
 
 def verdict_of(status: GroupStatus) -> str:
-    return status.status + ("" if status.is_certain else "?")
+    """Return a status as it marks a group. An uncertain ``ok`` marks nothing."""
+    return status.status + ("" if status.is_certain or status.status == "ok" else "?")
 
 
 def healthy(group: Group) -> None:
@@ -212,11 +216,29 @@ def test_a_working_group_is_never_marked(behave: Callable[[Group], None], interv
     assert Group().run(behave, intervals_s).verdicts == ["ok"]
 
 
+@pytest.mark.parametrize("intervals_s", [(4,), (18,), (61,)], ids=str)
+@pytest.mark.parametrize("behave", [healthy, rarely_committing, idle, transactional, off_by_one])
+def test_a_working_group_is_certainly_ok_once_its_rhythm_is_known(behave: Callable[[Group], None], intervals_s: Sequence[int]) -> None:
+    assert Group().run(behave, intervals_s, until_s=600).certainly_ok_after(120) == {True}
+
+
+@pytest.mark.parametrize("behave", [hung, hung_on_one, dead, rebalancing])
+def test_a_group_is_not_certainly_ok_once_its_records_have_waited_longer_than_usual(behave: Callable[[Group], None]) -> None:
+    assert Group().run(behave, (4,), until_s=BREAKS_S + 60).certainly_ok_after(BREAKS_S + 12) == {False}
+
+
+@pytest.mark.parametrize(("records", "is_certain"), [(5, False), (0, True)])
+def test_a_group_without_offsets_is_certainly_ok_only_without_records(records: int, is_certain: bool) -> None:
+    group = Group(committed=[None, None])
+    group.write(records)
+    assert group.run(lambda group: None, (4,), until_s=60).certainly_ok_after(0) == {is_certain}
+
+
 @every_interval
 def test_a_batch_job_is_never_an_alarm_and_is_not_doubted_once_it_has_come_back(intervals_s: Sequence[int]) -> None:
     group = Group().run(batch, intervals_s, until_s=3_000)
     assert set(group.verdicts) <= {"ok", "stopped?"}
-    assert {verdict_of(status) for second, status in group.statuses.items() if second > 700} == {"ok"}
+    assert group.certainly_ok_after(701) == {True}
 
 
 @pytest.mark.parametrize("intervals_s", [(4,), (18,)], ids=str)
@@ -360,7 +382,7 @@ def test_a_sink_that_commits_every_five_minutes_is_never_certainly_stuck(attache
         archiving(group)
         group.second += 1
     assert "stuck" not in group.run(archiving, (5,), until_s=1_800).verdicts
-    assert verdict_of(group.last) == "ok"
+    assert group.last == GroupStatus()
 
 
 @pytest.mark.parametrize(("odd_offset", "verdicts"), [(0, ["ok", "stuck"]), (5, ["ok", "stuck?"])])
