@@ -274,6 +274,10 @@
       <translation>KafkaLab은 멤버를 가끔만 조회하므로, 참여 직후 비정상 종료하는 멤버는 놓칠 수 있습니다.</translation>
     </message>
     <message>
+      <source>It has committed newer records of another partition, but it may work through them in turn.</source>
+      <translation>다른 파티션에서는 더 새로운 레코드를 커밋했지만, 파티션을 차례로 처리하는 중일 수 있습니다.</translation>
+    </message>
+    <message>
       <source>Records have waited for a commit longer than usual. It may be busy, or may have stopped working.</source>
       <translation>레코드가 평소보다 오래 커밋을 기다리고 있습니다. 바쁜 상태이거나 작업을 멈췄을 수 있습니다.</translation>
     </message>

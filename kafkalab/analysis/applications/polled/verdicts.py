@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.applications.consumers import CONNECT_COMMIT_MS
-from kafkalab.analysis.applications.pace import LATE_MS_MIN, PATIENCE_FACTOR_MIN, PATIENCE_MS_MIN, TopicPace
+from kafkalab.analysis.applications.pace import FIRST_PATIENCE_MS, LATE_MS_MIN, PATIENCE_FACTOR_MIN, PATIENCE_MS_MIN, TopicPace
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import REPLACEMENTS_MIN, Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.stoppages import SHUTDOWN_MS_MAX
@@ -27,6 +27,7 @@ _UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these off
 _NEVER_COMMITTED: Final = translatable("It has never committed there. Its handler may be blocked, or it may not commit at all.")
 _MAY_BE_DEPLOYING: Final = translatable("Its members may be restarting one after another.")
 _MAY_BE_MISSED: Final = translatable("KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.")
+_MAY_TAKE_TURNS: Final = translatable("It has committed newer records of another partition, but it may work through them in turn.")
 _MAY_HAVE_HALTED: Final = translatable("Records have waited for a commit longer than usual. It may be busy, or may have stopped working.")
 _MAY_BE_BLOCKED: Final = translatable("An open transaction hides its next records. It is blocked if it uses read_committed.")
 _NO_COMMITS: Final = translatable("It has no committed offsets, so KafkaLab cannot tell whether it processes its records.")
@@ -100,8 +101,8 @@ class _TopicJudge:
         self._waiting = [place for place in looked_up if waiting_records(group, place)]
 
     def judge(self) -> GroupStatus:
-        problem = self._stop() or self._rebalance() or self._stall() or self._blocked() or self._growth() or self._first_answer()
-        return problem or GroupStatus(doubt=self._doubt_of_ok())
+        halt = self._stop() or self._rebalance() or self._stall() or self._blocked() or self._passed_over()
+        return halt or self._growth() or self._first_answer() or GroupStatus(doubt=self._doubt_of_ok())
 
     def _doubt_of_ok(self) -> str:
         """Say why a group without a problem is not known to work. This marks nothing, so it needs no record that was looked up."""
@@ -167,6 +168,22 @@ class _TopicJudge:
             return None
         stalled = sum(place.wait is not None and place.wait.is_stalled for place in self._topic.places.values())
         return replace(self._at(late, "stuck", stall.doubt), other_partitions=max(0, stalled - 1))
+
+    def _passed_over(self) -> GroupStatus | None:
+        """Report a partition whose wait the pace keeps forgiving, because its member has a backlog in another one."""
+        patience_ms = max(FIRST_PATIENCE_MS, self._pace.rhythm.patience_ms, PATIENCE_FACTOR_MIN * self._group.commit_ms_min)
+        left_out = [place for place in self._waiting if self._now_ms - place.since_ms >= patience_ms and self._is_left_out(place)]
+        if not left_out:
+            return None
+        doubt = _NEVER_COMMITTED if all(place.is_assumed for place in left_out) else _MAY_TAKE_TURNS
+        return replace(self._at(left_out, "stuck", doubt), other_partitions=len(left_out) - 1)
+
+    def _is_left_out(self, place: Place) -> bool:
+        trend = self._pace.trend
+        if trend.growth is not None and trend.rising_since_ms is not None and trend.rising_since_ms < place.since_ms - self._group.step_ms:
+            # The group was too slow before. Each of its fetches then returns so many records that every partition is passed over once.
+            return place.is_passed_over_again
+        return place.passed_over_ms is not None
 
     def _has_proof(self, place: Place) -> bool:
         """Whether the next record is unusual, or was older at the first look than any commit interval explains."""

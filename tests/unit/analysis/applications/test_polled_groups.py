@@ -9,7 +9,7 @@ from itertools import cycle
 import pytest
 
 from kafkalab.analysis.applications.polled.sampling import GroupSample, PartitionSample, TopicSample
-from kafkalab.analysis.applications.polled.state import Lookup, Position
+from kafkalab.analysis.applications.polled.state import LOG_ENDS_MAX, Arrivals, Lookup, Position
 from kafkalab.analysis.applications.polled.watch import STALE_MS, GroupWatch
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
@@ -320,6 +320,69 @@ def test_a_stuck_partition_is_named_with_its_record_and_time(intervals_s: Sequen
     assert group.last.record is not None
     assert (group.last.partition, group.last.record.offset, group.last.other_partitions) == (1, group.committed[1], 0)
     assert 0 <= (group.last.since_ms - START_MS) / 1000 - BREAKS_S <= max(intervals_s)
+
+
+def behind(halts_s: int, arrivals: int = 1) -> Callable[[Group], None]:
+    """The first partition starts 40 records behind, and does one each second. The second keeps up until it halts."""
+
+    def behave(group: Group) -> None:
+        group.logs[0] += [group.now_ms] * (arrivals if group.second else 40)
+        group.logs[1].append(group.now_ms)
+        group.work(rate=1, partitions=(0, 1) if group.second < halts_s else (0,), commit_s=1)
+
+    return behave
+
+
+@every_interval
+@pytest.mark.parametrize("halts_s", [20, BREAKS_S])
+def test_a_backlog_in_one_partition_does_not_hide_another_that_has_stopped(halts_s: int, intervals_s: Sequence[int]) -> None:
+    group = Group().run(behind(halts_s), intervals_s, until_s=halts_s + 50 + 4 * max(intervals_s))
+    assert group.last.status == "stuck"
+    assert group.last.partition == 1
+    assert group.last.record.offset == halts_s
+
+
+def test_a_growing_backlog_does_not_hide_a_partition_that_has_stopped() -> None:
+    group = Group().run(behind(100, arrivals=2), (4,), until_s=900)
+    assert group.verdicts == ["ok", "falling-behind", "stuck?"]
+    assert group.last.partition == 1
+
+
+@every_interval
+def test_a_backlog_beside_a_partition_that_keeps_up_is_not_marked(intervals_s: Sequence[int]) -> None:
+    assert Group().run(behind(halts_s=10_000), intervals_s).verdicts == ["ok"]
+
+
+def test_a_member_that_works_through_an_older_backlog_first_is_not_stuck() -> None:
+    def oldest_first(group: Group) -> None:
+        group.logs[0] += [] if group.second else [group.now_ms] * 200
+        group.logs[1] += [group.now_ms] * (5 if group.second == 10 else 0)
+        group.work(rate=1, partitions=(0,) if group.done[0] < 200 else (1,), commit_s=1)
+
+    assert Group().run(oldest_first, (4,), until_s=300).verdicts == ["ok"]
+
+
+def test_a_slow_member_that_takes_each_fetch_partition_by_partition_is_only_falling_behind() -> None:
+    fetched = [0, 0]
+
+    def in_turn(group: Group) -> None:
+        group.write(2)
+        if group.done == fetched:
+            fetched[:] = map(len, group.logs)
+        number = 0 if group.done[0] < fetched[0] else 1
+        group.done[number] = min(fetched[number], group.done[number] + 3)
+        group.committed = list(group.done)
+
+    assert Group().run(in_turn, (4,)).verdicts == ["ok", "falling-behind"]
+
+
+def test_a_long_backlog_is_dated_with_few_samples_and_never_too_late() -> None:
+    arrivals = Arrivals()
+    for second in range(1_000):
+        arrivals.add(second * 1000, end=second)
+    dates_ms = {offset: arrivals.take_commit(offset) for offset in range(1, 1_001)}
+    assert all(at_ms < offset * 1000 for offset, at_ms in dates_ms.items())
+    assert 1 < len(set(dates_ms.values())) <= LOG_ENDS_MAX + 1
 
 
 @pytest.mark.parametrize("intervals_s", [(4,), (18,)], ids=str)
