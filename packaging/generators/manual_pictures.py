@@ -53,6 +53,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import CONNECT, Link
 from kafkalab.ui.model.ranking.entry import FINDINGS
+from kafkalab.ui.model.state.group_statuses import problem_sign
 from kafkalab.ui.shell.parts.stage import CLIENTS, CLUSTER, GROUP, TOPIC
 from kafkalab.ui.shell.services.flow import show_flow
 from kafkalab.ui.shell.services.log import show_log
@@ -569,7 +570,7 @@ def show_attached(folder: Path, user: User) -> Steps:
     window.context.show_page(CLUSTER, "main")
     yield from take(window, folder / "attached-map.png")
     window.show_link(Link.group("billing"))
-    yield lambda: cluster.groups["billing"].status
+    yield lambda: problem_sign(cluster.groups["billing"].status)
     yield from take(window, folder / "attached-group.png")
 
 

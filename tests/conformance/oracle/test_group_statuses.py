@@ -175,7 +175,8 @@ def test_twelve_groups_get_their_verdicts_and_a_rolling_restart_marks_no_healthy
 
     def look() -> None:
         for key, status in hub.view().of(GroupStatusKey).items():
-            verdicts = [status.status + ("" if status.is_certain else "?"), *(["rewound"] if status.rewind else [])]
+            is_doubted_mark = status.status != "ok" and not status.is_certain
+            verdicts = [status.status + ("?" if is_doubted_mark else ""), *(["rewound"] if status.rewind else [])]
             for verdict in set(verdicts) - seen[key.group_id].keys():
                 seen[key.group_id][verdict] = round(workload.watched_s)
                 print(f"{workload.watched_s:4.0f} s  {key.group_id}: {verdict}", flush=True)
