@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import msgspec
 
-from kafkalab.analysis.ledger.statement import TopicLedger
+from kafkalab.analysis.ledger.statement import LedgerCount, TopicLedger, ledger_text
 from kafkalab.analysis.ranking import worst_first
 from kafkalab.analysis.requests.wording import line_of
 from kafkalab.analysis.trace.results import Trace, TracedRecord
@@ -73,7 +73,7 @@ def _text(result: object) -> str:
         case TopicLedger():
             # Reword the text here rather than in ``TopicLedger``. The original text must stay stable, because scripts parse it in command
             # output.
-            return str(result).replace("at least 0 ", "0 known to be ")
+            return ledger_text(result, _count_words)
         case Trace():
             return "\n".join(trace_lines(result))
         case TracedRecord():
@@ -152,3 +152,7 @@ def _groups(groups: Iterable[GroupSnapshot]) -> str:
 
 def _commas(values: Iterable[object]) -> str:
     return ",".join(map(str, values))
+
+
+def _count_words(count: LedgerCount) -> str:
+    return "0 known to be" if count.is_lower_bound and not count else repr(count)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from itertools import groupby
 from operator import attrgetter
@@ -73,21 +73,28 @@ def _ranges(found: Iterable[tuple[int, int, int]]) -> dict[int, tuple[range, ...
     return {partition: tuple(ranges) for partition, ranges in by_partition.items()}
 
 
-def in_words(counts: Mapping[str, object]) -> str:
+def in_words(counts: Mapping[str, object], count_words: Callable[[LedgerCount], str] = repr) -> str:
     """Format the ledger's record counts as text, such as ``9 acknowledged, at least 0 lost``. Values that are not a :class:`LedgerCount`
     are skipped.
     """
-    return ", ".join(f"{value} {name.replace('_', ' ')}" for name, value in counts.items() if isinstance(value, LedgerCount))
+    return ", ".join(f"{count_words(value)} {name.replace('_', ' ')}" for name, value in counts.items() if isinstance(value, LedgerCount))
 
 
 def _owner(row: ProducerCounts | GroupCounts) -> str | Writer:
     return row.group if isinstance(row, GroupCounts) else Writer.of(row)
 
 
-def _format_counts(counts: Any) -> str:
-    return in_words(
-        {attribute.name: getattr(counts, attribute.name) for attribute in fields(counts) if attribute.name != "rejected" or counts.rejected}
-    )
+def _format_counts(counts: Any, count_words: Callable[[LedgerCount], str] = repr) -> str:
+    names = [attribute.name for attribute in fields(counts) if attribute.name != "rejected" or counts.rejected]
+    return in_words({name: getattr(counts, name) for name in names}, count_words)
+
+
+def ledger_text(ledger: TopicLedger, count_words: Callable[[LedgerCount], str] = repr) -> str:
+    """Return a line for the topic, and one for each of its producers and groups."""
+    lines = [f"{ledger.topic}: {_format_counts(ledger, count_words)}"]
+    lines += [f"  producer {client_id}: {_format_counts(counts, count_words)}" for client_id, counts in ledger.producers.items()]
+    lines += [f"  group {group}: {_format_counts(counts, count_words)}" for group, counts in ledger.groups.items()]
+    return "\n".join(map(one_line, lines))
 
 
 @dataclass(frozen=True, slots=True)
@@ -211,7 +218,4 @@ class TopicLedger(ProducerLedger):
         )
 
     def __str__(self) -> str:
-        lines = [f"{self.topic}: {_format_counts(self)}"]
-        lines += [f"  producer {client_id}: {counts}" for client_id, counts in self.producers.items()]
-        lines += [f"  group {group}: {counts}" for group, counts in self.groups.items()]
-        return "\n".join(map(one_line, lines))
+        return ledger_text(self)

@@ -35,7 +35,7 @@ def _killed(event: ev.NodeKilled, say: Voice) -> Words:
 
 
 def _exit_log_level(event: ev.NodeKilled | ev.NodeStopped) -> int:
-    return logging.WARNING if event.cause.startswith("signal") else logging.INFO
+    return logging.INFO if event.signal_number is None else logging.WARNING
 
 
 def _crashed(event: ev.NodeCrashed, say: Voice) -> Words:

@@ -48,6 +48,7 @@ class NodeStopped(Event):
     """A node completed a controlled shutdown."""
 
     cause: str
+    signal_number: int | None = None  # set if a signal from outside stopped its process
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -55,6 +56,7 @@ class NodeKilled(Event):
     """A node terminated without a controlled shutdown."""
 
     cause: str  # "you" if the user killed the node, or "signal 9" if its process was killed externally
+    signal_number: int | None = None  # set if its process was killed externally
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

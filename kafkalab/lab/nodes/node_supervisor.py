@@ -46,6 +46,7 @@ _log = logging.getLogger(logger_name(__name__))
 START_TIMEOUT_S: Final = 60.0
 QUICK_STOP_TIMEOUT_S: Final = 5.0
 """The shutdown timeout when no quorum is available. It is short because leadership cannot be transferred without a quorum."""
+_BY_SIGNAL: Final = translatable("signal {number}")
 _CAN_LISTEN_ON_RESERVED_PORT: Final = sys.platform == "linux"
 """Whether a node can listen on a port that is still reserved. KafkaLab reserves a port by keeping a socket bound to it.
 
@@ -350,10 +351,10 @@ class NodeSupervisor:
             if node.runner is not runner or node.state not in (RunState.RUNNING, RunState.PAUSED):
                 return
             if reason is None and sent == signal.SIGTERM:
-                event = NodeStopped(at_ms=wall_ms(), node_id=node_id, cause=translatable("signal {number}").format(number=sent))
+                event = NodeStopped(at_ms=wall_ms(), node_id=node_id, cause=_BY_SIGNAL.format(number=sent), signal_number=sent)
                 state = RunState.STOPPED
             elif reason is None and sent is not None:
-                event = NodeKilled(at_ms=wall_ms(), node_id=node_id, cause=translatable("signal {number}").format(number=sent))
+                event = NodeKilled(at_ms=wall_ms(), node_id=node_id, cause=_BY_SIGNAL.format(number=sent), signal_number=sent)
                 state = RunState.KILLED
             else:
                 node.failure = reason or translatable("the node exited unexpectedly")

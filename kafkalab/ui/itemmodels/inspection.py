@@ -69,7 +69,7 @@ def _cluster(model: ClusterModel) -> Inspection:
     brokers = model.brokers
     internal = [topic for topic in model.topics.values() if topic.internal]
     sign = HEALTH_SIGNS[model.health.level]
-    word = sign.word if model.can("see_node_states") else model.health.text.partition(" · ")[0]
+    word = sign.word if model.health.has_contact else model.health.text
     shown = Inspection(tr("cluster"), f"{sign.glyph} {word}", sign.tone)
     shown.facts = [
         Fact(

@@ -114,9 +114,9 @@ class AttachedModel(ClusterModel):
 
     def _judge(self) -> None:
         if self.loss is not None:
-            self.health = replace(self.health, level=HealthLevel.OFFLINE, text=tr("No connection"), link=Link.cluster())
+            self.health = replace(self.health, level=HealthLevel.OFFLINE, text=tr("No connection"), link=Link.cluster(), has_contact=False)
         elif self.contact is None:
-            self.health = Health(HealthLevel.STARTING, tr("Connecting"))
+            self.health = Health(HealthLevel.STARTING, tr("Connecting"), has_contact=False)
         else:
             # Assume that the quorum has a leader, because DescribeQuorum can fail even for a healthy quorum. Unresponsive controllers still
             # count as unhealthy nodes.

@@ -13,6 +13,8 @@ from kafkalab.analysis.ranking import Rank
 from kafkalab.ui.itemmodels.everyday_words import PHRASES
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.shell.frame.dismissals import Dismissals
+from kafkalab.ui.shell.parts.page_head import Diagnosis
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPICS
 from kafkalab.ui.shell.parts.tab_row import GROUPS
 from kafkalab.ui.theme.plain_text import without_mnemonic
@@ -93,6 +95,13 @@ def test_a_fault_is_found_by_everyday_words_but_not_preselected(window: MainWind
     window.palette_panel.field.setText(query)
     found = window.palette_panel.model
     assert (found.index(0, 0).data(), found.preselected) == (title, -1)
+
+
+def test_a_dismissed_note_is_known_by_its_key_whatever_its_headline_says(window: MainWindow) -> None:
+    dismissals = Dismissals(window.context)
+    dismissals.add(Diagnosis("One record waits.", key="lag"))
+    assert dismissals.remaining(Diagnosis("2 records wait.", key="lag")) is None
+    assert dismissals.remaining(Diagnosis("One record waits.", key="other")) is not None
 
 
 def test_a_dismissed_banner_returns_only_if_its_problem_worsens_or_recurs(window: MainWindow) -> None:

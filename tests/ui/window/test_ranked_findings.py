@@ -384,20 +384,6 @@ def test_a_long_pill_moves_no_button(cluster, make_window, width):
     assert bar.pill.width() > short
 
 
-@pytest.mark.parametrize(
-    ("headline", "predicate"),
-    [
-        ("flights exited.", "Exited."),
-        ("flights이(가) orders에서 멈췄습니다.", "orders에서 멈췄습니다."),
-        ("flights and hotels share a group.", None),
-        ("flights (reader) exited.", None),
-        ("flights.commands is empty.", None),
-    ],
-)
-def test_a_card_does_not_repeat_its_title(headline, predicate):
-    assert entry_on(FLIGHTS, headline).predicate == (predicate or headline)
-
-
 @pytest.mark.parametrize("status", ["falling-behind", "ok"])
 def test_a_resolved_problem_keeps_its_present_tense_and_its_rates_for_the_details(model, findings, status, snapshot):
     slow = replace(finding("falling-behind", application="flights"), title="Slow", text="flights is slow. It processes 2 per second.")

@@ -11,7 +11,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.analysis.ledger.statement import LedgerCount, TopicLedger
+from kafkalab.analysis.ledger.statement import GroupLedger, LedgerCount, TopicLedger
 from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, running_labs
@@ -161,3 +161,8 @@ def test_serve_loads_the_server_on_first_use_and_its_entry_is_removed_after_a_ki
 def test_a_lower_bound_of_zero_is_shown_as_none_known():
     counts = [LedgerCount(records, is_lower_bound=True) for records in (10, 0, 0, 0, 2)]
     assert "0 known to be reordered, at least 2 in doubt" in result_text(TopicLedger(*counts, "orders", {}, {}))
+
+
+def test_a_name_in_the_ledger_is_not_reworded():
+    counts = [LedgerCount(0)] * 5
+    assert "group at least 0 left:" in result_text(TopicLedger(*counts, "orders", {}, {"at least 0 left": GroupLedger(*counts[:2])}))

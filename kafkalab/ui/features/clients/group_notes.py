@@ -22,7 +22,7 @@ def group_note(cluster: ClusterModel, group: Group) -> Diagnosis | None:
     if not group.members:
         return _empty_group_note(cluster, group)
     sentences = list(_lag_remarks(cluster, group))
-    return Diagnosis(sentences[0], " ".join(sentences[1:]), tone=Tone.MUTED) if sentences else None
+    return Diagnosis(sentences[0], " ".join(sentences[1:]), tone=Tone.MUTED, key="lag remarks") if sentences else None
 
 
 def _lag_remarks(cluster: ClusterModel, group: Group) -> Iterator[str]:
@@ -68,4 +68,4 @@ def _empty_group_note(cluster: ClusterModel, group: Group) -> Diagnosis | None:
             "The offset lag excludes partitions with no committed offset ({partitions}). For those partitions, auto.offset.reset "
             "determines where consumers start reading."
         ).format(partitions=join_names(sorted(str(partition.topic_partition) for partition in unread)))
-    return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED)
+    return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED, key="no members")

@@ -99,7 +99,9 @@ def oldest_waiting(cluster: ClusterModel, application: Application) -> tuple[str
 def _status_note(application: Application) -> Diagnosis | None:
     """Say why an application is waiting. That is not a problem of its own, so it has no entry."""
     status = application.shown_status()
-    return Diagnosis(status.reason, tone=Tone.MUTED, mark=status.sign.glyph) if status.is_notable and not status.sign.is_problem else None
+    if not status.is_notable or status.sign.is_problem:
+        return None
+    return Diagnosis(status.reason, tone=Tone.MUTED, mark=status.sign.glyph, key=status.sign)
 
 
 def _failure_note(application: Application) -> Diagnosis | None:
@@ -114,4 +116,4 @@ def _error_note(cluster: ClusterModel, application: Application, entries: Sequen
     error = latest_error(cluster, application)
     if error is None or any(finding.error == error.label for entry in entries for finding in entry.findings):
         return None
-    return Diagnosis(error.headline, error.cause, error.actions, Tone.MUTED)
+    return Diagnosis(error.headline, error.cause, error.actions, Tone.MUTED, key=(error.key, error.label))

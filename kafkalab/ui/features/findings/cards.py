@@ -93,9 +93,8 @@ class EntryCard(QFrame):
             self._title.set_text(entry.title)
             self._title.updateGeometry()
         since = tr("since {time}").format(time=format_recent_time(entry.since_ms, self._context.cluster.now_ms)) if entry.since_ms else ""
-        state = "" if entry.label.casefold() in entry.predicate.casefold() else entry.label
-        self._since.setText(" · ".join(filter(None, (state, since))))
-        self._headline.setText("\n".join((entry.predicate, *_first_of(entry.related, RELATED_MAX))))
+        self._since.setText(" · ".join(filter(None, (entry.label, since))))
+        self._headline.setText("\n".join((entry.headline, *_first_of(entry.related, RELATED_MAX))))
         self._responses.setText("\n".join(_first_of(entry.responses, RELATED_MAX)))
         self._responses.setVisible(bool(entry.responses))
         self._cause.setText(entry.cause)

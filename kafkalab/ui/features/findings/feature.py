@@ -65,7 +65,7 @@ def install(context: WindowContext) -> None:
         show_requests(context, picked=Picked(tr_message(finding.title), lambda rows: [row for row in rows if row.id in ids]))
         # The finding stays above its requests until the user leaves the page.
         actions = tuple(action for action in finding_actions(cluster, finding) if action.action != "proof")
-        note = Diagnosis(labeled_text(cluster, finding), tr_message(finding.advice), actions, Tone.MUTED)
+        note = Diagnosis(labeled_text(cluster, finding), tr_message(finding.advice), actions, Tone.MUTED, key=finding.key)
         context.page_notes[Link.place(REQUESTS)] = Note(0.0, note)
         context.stage.refresh_requested.emit()
 

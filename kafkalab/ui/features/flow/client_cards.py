@@ -160,10 +160,9 @@ def _remark(member: Consumer) -> _Status:
 
 def _partition_names(member: Consumer) -> str:
     """Name a member's partitions as briefly as possible."""
-    partitions, _, _ = member.detail.partition(" · ")
     if member.assignment or not member.partitions:
-        return partitions
-    return min(", ".join(f"P{number}" for number in member.partitions), partitions, key=len)
+        return member.detail
+    return min(", ".join(f"P{number}" for number in member.partitions), member.detail, key=len)
 
 
 def _terse_partitions(partitions: tuple[int, ...]) -> str:
@@ -179,7 +178,7 @@ def _add_member(drawing: Drawing, member: Consumer, box: Box, density: Density, 
     remark = _remark(member)
     record = controls.activity or member.fetched
     activity = record and (tr("read “{record}”") if controls.activity else tr("fetched “{record}”")).format(record=record)
-    facts = dict.fromkeys(filter(None, (member.name, member.detail, remark.text, member.lag and member.lag.words, activity)))
+    facts = dict.fromkeys(filter(None, (member.name, member.full_detail, remark.text, member.lag and member.lag.words, activity)))
     drawing.add(Panel(box, "raised") if member.partitions else Panel(box, "", is_dashed=True))
     drawing.targets.append(Target(box, member.link, f"{' · '.join(facts)}\n{controls.note}".strip()))
     inner = box.inset(MEMBER_INSET)._replace(height=density.member)

@@ -28,5 +28,5 @@ def _plain_row(row: ReplicaRow) -> ReplicaRow:
 
 
 def _plain_group(group: ConsumerGroup) -> ConsumerGroup:
-    members = (each._replace(lag=None, detail=each.detail.partition(" · ")[0] if each.partitions else "") for each in group.members)
+    members = (each._replace(lag=None, committed=None, detail=each.detail if each.partitions else "") for each in group.members)
     return group._replace(lag=None, note="", tone=Tone.MUTED, tip="", members=tuple(members))

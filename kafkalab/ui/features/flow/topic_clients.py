@@ -61,6 +61,14 @@ class Consumer(NamedTuple):
     controls: ClientControls | None = None
     assignment: tuple[tuple[str, int], ...] = ()  # topics and partitions; set only if the view shows several topics
     is_replaced: bool = False  # the client has joined again while its previous session is still in the group
+    committed: int | None = None  # set only if it has one partition
+
+    @property
+    def full_detail(self) -> str:
+        """Its partitions, and its committed offset if it has only one."""
+        if self.committed is None:
+            return self.detail
+        return self.detail + " · " + tr("committed {offset}").format(offset=format_offset(self.committed))
 
     def owns(self, topic: str, partition: int, main_topic: str) -> bool:
         return (topic, partition) in self.assignment if self.assignment else topic == main_topic and partition in self.partitions
@@ -257,12 +265,9 @@ def _group(
     for member in group.members:
         partitions = tuple(sorted(number for name, number in member.assignment if name == topic))
         places = [positions[number] for number in partitions if number in positions and not group.is_share_type]
+        committed = places[0].sampled[0] if len(partitions) == 1 and places else -1
         if partitions:
             detail = _partition_list(partitions)
-            if len(partitions) == 1 and places:
-                committed, _ = places[0].sampled
-                if committed >= 0:
-                    detail += " · " + tr("committed {offset}").format(offset=format_offset(committed))
         elif member.assignment:
             detail = tr("reads other topics")
         else:
@@ -279,6 +284,7 @@ def _group(
                 lag=_sampled_lag(group, places),
                 busy_nodes=frozenset(connection.node_id for connection in fetching if connection.level.client_id == member.client_id),
                 is_idle=not member.assignment and not group.is_rebalancing,
+                committed=committed if committed >= 0 else None,
             )
         )
     note = "" if group.standing == "Stable" else f"{group.sign.glyph} {group.sign.word}"

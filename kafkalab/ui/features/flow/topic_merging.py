@@ -61,8 +61,9 @@ def _merged_member(first: Consumer, second: Consumer) -> Consumer:
         return (second if second.assignment else first)._replace(controls=controls)
     assignment = first.assignment + second.assignment
     detail = ", ".join(f"{topic}-{number}" for topic, number in assignment)
+    lag = _total(first.lag, second.lag)
     # The order of fetches from different topics is not known here, so neither record can be called the last.
-    return first._replace(assignment=assignment, detail=detail, lag=_total(first.lag, second.lag), fetched="", controls=controls)
+    return first._replace(assignment=assignment, detail=detail, committed=None, lag=lag, fetched="", controls=controls)
 
 
 def _total(first: Lag | None, second: Lag | None) -> Lag | None:

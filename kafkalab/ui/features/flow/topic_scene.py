@@ -128,7 +128,7 @@ class TopicScene(NamedTuple):
             rows.append([tr("Group"), group.title, "", group.note, "", group.lag.cell if group.lag else UNKNOWN])
             for member in group.members:
                 lag = member.lag.cell if member.lag else UNKNOWN
-                rows.append([tr("Consumer"), member.name, ", ".join(map(str, member.partitions)), member.detail, "", lag])
+                rows.append([tr("Consumer"), member.name, ", ".join(map(str, member.partitions)), member.full_detail, "", lag])
         return [tr("Kind"), tr("Name"), tr("Partition"), tr("State"), tr("Log end"), tr("Lag")], rows
 
 

@@ -29,7 +29,7 @@ def install(context: WindowContext) -> None:
         if node.is_zookeeper and node.state is NodeState.IN_SERVICE:
             role = cluster.role_of_server(node)[0]
         is_explained = node.state is NodeState.IN_SERVICE or context.findings.about([link])
-        note = None if is_explained else Diagnosis(node_state_words(node), tr_message(node.cause), tone=Tone.MUTED)
+        note = None if is_explained else Diagnosis(node_state_words(node), tr_message(node.cause), tone=Tone.MUTED, key=node.state)
         return Heading(node.name, (NODE_SIGNS[node.state].word, role, node.address), note)
 
     context.add_page(

@@ -117,7 +117,7 @@ def _retention(replica: Replica, now_ms: float) -> str:
             "(log.retention.check.interval.ms)."
         )
         return text.format(setting=oldest.setting, span=plain_span(replica.outline.check_interval_ms))
-    if oldest.words == tr("kept"):
+    if oldest.is_kept:
         return oldest.reason() if replica.size_bytes else tr("The log is empty.")
     return tr("Retention deletes whole segments. The oldest will be deleted {when} ({setting}).").format(
         when=oldest.words, setting=oldest.setting

@@ -108,7 +108,7 @@ def _file(box: Box, row: SegmentRow, segment_bytes: int) -> FileBox:
     if facts.is_active and segment_bytes > 0:
         size, filled = tr("{used} of {limit}").format(used=size, limit=format_bytes(segment_bytes)), facts.size_bytes / segment_bytes
     name, state = _file_name(facts.base_offset), f"{tr(row.state)} · {size}"
-    fate = "" if row.fate.words == tr("kept") else tr("expires {when}").format(when=row.fate.words)
+    fate = "" if row.fate.is_kept else tr("expires {when}").format(when=row.fate.words)
     fate = tr("expired") if row.fate.due_ms == 0 else fate
     details = [name, f"{state} · {_offsets_words(facts.base_offset, facts.end_offset)}"]
     if row.age_ms >= 0:

@@ -27,6 +27,7 @@ class Health:
     under_replicated: int = 0
     leaderless: int = 0
     waiting: int = 0  # number of partitions on which acks=all writes are blocked even though there is a leader
+    has_contact: bool = True  # if KafkaLab cannot reach an attached cluster, the text says so, and the level says little
 
 
 def judge(

@@ -26,13 +26,15 @@ class Fate:
     due_ms: float  # estimated time until deletion; 0 means at the next retention check, and infinity means never
     reason: Callable[[], str] = field(compare=False)
     """The full explanation. It is built lazily, because a log has hundreds of segments and only one tooltip is shown at a time."""
+    is_kept: bool = False
+    """Whether no limit applies. ``due_ms`` is also infinite for a size limit while nothing is written."""
 
     def __str__(self) -> str:
         return f"{self.words} · {self.setting}"
 
 
 def _kept(setting: str, why: str) -> Fate:
-    return Fate(tr("kept"), setting, inf, partial(str, why))
+    return Fate(tr("kept"), setting, inf, partial(str, why), is_kept=True)
 
 
 def _due(setting: str, why: Callable[[], str]) -> Fate:

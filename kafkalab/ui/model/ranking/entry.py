@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
 from typing import Final, NamedTuple
@@ -16,8 +15,6 @@ from kafkalab.ui.model.diagnoses.notice import NoticeAction
 
 FINDINGS: Final = "Findings"
 """The key of the page that shows the list. It is stored in settings files."""
-_AFTER_SUBJECT: Final = re.compile(r"(?::|이\(가\)|은\(는\)|에서) | (?!and |in )(?P<verb>[a-z]+\b)")
-"""What follows a name that a sentence can do without: a colon, a Korean particle or an English verb."""
 
 
 class RankSign(NamedTuple):
@@ -84,12 +81,6 @@ class Entry:
         """The headline, for a place that does not show the title."""
         is_named = not self.label or self.title.casefold() in self.headline.casefold()
         return self.headline if is_named else f"{self.title}: {self.headline}"
-
-    @property
-    def predicate(self) -> str:
-        """The headline, for a place directly below the title."""
-        found = _AFTER_SUBJECT.match(self.headline, len(self.title)) if self.headline.startswith(self.title) else None
-        return self.headline if found is None else (found["verb"] or "").capitalize() + self.headline[found.end() :]
 
 
 class Resolved(NamedTuple):

@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Hashable
 from dataclasses import replace
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Diagnosis, combine_diagnoses
-
-_MEASUREMENT: Final = re.compile(r"(?<![\w.-])(?:\d[\d,.:]*\s?(?:(?:ms|s|min|h)\b\s?)?)+")
 
 
 class _Banner(NamedTuple):
@@ -30,7 +27,7 @@ def _parts(found: Diagnosis | None) -> list[Diagnosis]:
 
 def _identify(subject: Link | None, found: Diagnosis) -> _Banner:
     if found.entry is None:
-        return _Banner(subject, _MEASUREMENT.sub("", found.headline), found.tone)
+        return _Banner(subject, found.key or found.headline, found.tone)
     return _Banner(subject, found.entry.key, found.tone, found.entry.marked)
 
 

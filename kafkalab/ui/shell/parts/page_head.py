@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final, NamedTuple
@@ -43,6 +43,8 @@ class Diagnosis:
     """The symbol for a tone that has none."""
     entry: Entry | None = field(default=None, compare=False)
     """The entry of the ranked list that this shows. None for a note, which appears only on one page."""
+    key: Hashable = None
+    """Identifies a note whose headline has a changing count or duration, so that it stays dismissed."""
 
     @property
     def text(self) -> str:

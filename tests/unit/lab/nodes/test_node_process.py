@@ -160,6 +160,7 @@ def test_a_kill_by_another_process_is_noticed(lab: Lab) -> None:
     pid = pid_of(lab, 2)
     event = next_of(lab, NodeKilled, lambda: os.kill(pid, signal.SIGKILL))
     assert isinstance(event, NodeKilled) and (event.node_id, event.cause) == (2, "signal 9")
+    assert event.signal_number == signal.SIGKILL
     assert lab.describe().node(2).state == "killed"
     lab.restart(2)
     lab.wait_until_healthy(WAIT_S)
@@ -171,6 +172,7 @@ def test_a_sigterm_by_another_process_is_a_controlled_shutdown(lab: Lab) -> None
     pid = pid_of(lab, 2)
     event = next_of(lab, NodeStopped, lambda: os.kill(pid, signal.SIGTERM))
     assert isinstance(event, NodeStopped) and (event.node_id, event.cause) == (2, "signal 15")
+    assert event.signal_number == signal.SIGTERM
     assert lab.describe().node(2).state == "stopped"
 
 
