@@ -10,7 +10,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from tests.unit.analysis.applications.world import BAD, GOOD
 from tests.unit.analysis.requests.rows import row_of
 
-PAGE = Path(__file__).parents[4] / "resources/manual/applications.md"
+PAGE = Path(__file__).parents[4] / "resources/manual/status-rules.md"
 WATCHED_S = 400
 GROWTH = 3
 
