@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field, replace
+from typing import TypedDict
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, trn
@@ -28,6 +29,12 @@ class Health:
     leaderless: int = 0
     waiting: int = 0  # number of partitions on which acks=all writes are blocked even though there is a leader
     has_contact: bool = True  # if KafkaLab cannot reach an attached cluster, the text says so, and the level says little
+
+
+class _Counts(TypedDict):
+    under_replicated: int
+    leaderless: int
+    waiting: int
 
 
 def judge(
@@ -57,7 +64,7 @@ def judge(
     """
     trouble = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
     starting = [node for node in nodes if node.state is NodeState.STARTING]
-    counts = {"under_replicated": len(under_replicated), "leaderless": len(leaderless), "waiting": len(waiting)}
+    counts = _Counts(under_replicated=len(under_replicated), leaderless=len(leaderless), waiting=len(waiting))
     if starting and not trouble and (is_starting or not had_quorum):
         return Health(HealthLevel.STARTING, _startup_text(nodes), starting[0].link, **counts)
     if quorum_leader < 0 or is_majority_unavailable:
