@@ -559,6 +559,7 @@ def show_traced_order(folder: Path, user: User) -> Steps:
         assert not (yield from user.do(call("restart", 2)))
         yield lambda: cluster.notice is None
         window.context.show_page(FINDINGS)
+        window.context.content(FINDINGS).resolved_section.heading.click()
         yield from take(window, folder / "findings.png")
 
 

@@ -33,6 +33,12 @@
       <source>Rewind to it</source>
       <translation>그 시점으로 되감기</translation>
     </message>
+    <message numerus="yes">
+      <source>{n} times</source>
+      <translation>
+        <numerusform>{n}회</numerusform>
+      </translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/findings/feature.py</name>

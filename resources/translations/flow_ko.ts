@@ -1704,6 +1704,10 @@
   <context>
     <name>kafkalab/ui/features/flow/topic_clients.py</name>
     <message>
+      <source>committed {offset}</source>
+      <translation>커밋된 오프셋 {offset}</translation>
+    </message>
+    <message>
       <source>waiting for acks</source>
       <translation>확인 응답 대기 중</translation>
     </message>
@@ -1728,10 +1732,6 @@
     <message>
       <source>partitions {numbers}</source>
       <translation>파티션 {numbers}</translation>
-    </message>
-    <message>
-      <source>committed {offset}</source>
-      <translation>커밋된 오프셋 {offset}</translation>
     </message>
     <message>
       <source>reads other topics</source>

@@ -2500,6 +2500,10 @@
   <context>
     <name>kafkalab/lab/nodes/node_supervisor.py</name>
     <message>
+      <source>signal {number}</source>
+      <translation>시그널 {number}</translation>
+    </message>
+    <message>
       <source>new</source>
       <translation>시작 전</translation>
     </message>
@@ -2546,10 +2550,6 @@
     <message>
       <source>Node {node_id} cannot be stopped because it is {state}.</source>
       <translation>노드 {node_id}을(를) 중지할 수 없습니다. 현재 상태: {state}.</translation>
-    </message>
-    <message>
-      <source>signal {number}</source>
-      <translation>시그널 {number}</translation>
     </message>
     <message>
       <source>the node exited unexpectedly</source>

@@ -71,10 +71,6 @@
       <translation>가장 오래된 세그먼트가 만료되었습니다({setting}). 브로커는 {span}마다 확인합니다(log.retention.check.interval.ms).</translation>
     </message>
     <message>
-      <source>kept</source>
-      <translation>보존</translation>
-    </message>
-    <message>
       <source>Retention deletes whole segments. The oldest will be deleted {when} ({setting}).</source>
       <translation>보존 정책은 세그먼트 단위로 삭제합니다. 가장 오래된 세그먼트의 삭제 시점: {when}({setting}).</translation>
     </message>
@@ -937,10 +933,6 @@
     <message>
       <source>{used} of {limit}</source>
       <translation>{limit} 중 {used}</translation>
-    </message>
-    <message>
-      <source>kept</source>
-      <translation>보존</translation>
     </message>
     <message>
       <source>expires {when}</source>

@@ -4533,24 +4533,24 @@
       <translation>{name}에서 리밸런스가 반복되었습니다.</translation>
     </message>
     <message>
-      <source>The cluster was not healthy.</source>
-      <translation>클러스터가 정상이 아니었습니다.</translation>
+      <source>{name} had the warning “{title}”.</source>
+      <translation>{name}에 “{title}” 경고가 있었습니다.</translation>
     </message>
     <message>
-      <source>{application} exited without leaving its group.</source>
-      <translation>{application}: 그룹을 떠나지 않고 종료되었습니다.</translation>
+      <source>The cluster was not healthy.</source>
+      <translation>클러스터가 정상이 아니었습니다.</translation>
     </message>
     <message>
       <source>It had printed {exception}.</source>
       <translation>출력된 예외는 {exception}입니다.</translation>
     </message>
     <message>
-      <source>Cluster</source>
-      <translation>클러스터</translation>
+      <source>{application} exited without leaving its group.</source>
+      <translation>{application}: 그룹을 떠나지 않고 종료되었습니다.</translation>
     </message>
     <message>
-      <source>{name} had the warning “{title}”.</source>
-      <translation>{name}에 “{title}” 경고가 있었습니다.</translation>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
     </message>
     <message>
       <source>offset {first} of {partition}</source>

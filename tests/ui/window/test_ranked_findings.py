@@ -26,7 +26,6 @@ from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.accessibility import obstacles
 from tests.support.window.clicks import click_in_sidebar
-from tests.support.window.findings import entry_on
 from tests.ui.model.listings.test_findings import finding
 from tests.ui.window.test_main_window import gateway, host, make_window, model
 

@@ -171,6 +171,7 @@ def test_skipped_records_and_resolved_problems_are_listed_again_until_they_are_c
         yield lambda: bool(skips(user))
         window = user.session.window
         window.context.show_page(FINDINGS)
+        window.context.content(FINDINGS).resolved_section.heading.click()
         window.refresh()
         (row,) = (row for row in window.context.content(FINDINGS).resolved.widgets if row.entry.text == "It crashed.")
         assert row.rewind.isHidden()

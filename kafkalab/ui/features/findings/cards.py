@@ -132,11 +132,15 @@ class EntryCard(QFrame):
 
 
 class ResolvedRow(QWidget):
+    """A problem that has ended, with its repeats."""
+
     def __init__(self, context: WindowContext) -> None:
         super().__init__()
         self._context = context
         self.entry: Resolved | None = None
+        self._occurrences: Sequence[Resolved] = ()
         self._period = label("", "mono-muted")
+        self.times = label("", "muted")
         self._text = _paragraph()
         self.details = _paragraph("muted")
         self.details.hide()
@@ -146,20 +150,31 @@ class ResolvedRow(QWidget):
         self.why.clicked.connect(self._ask_why)
         self.rewind = LinkLabel(tr("Rewind to it"))
         self.rewind.clicked.connect(self._rewind)
-        line = hbox(label("✓", "ok"), self._period, (self._text, 1), self.why, self.unfold, self.rewind, spacing=14)
+        line = hbox(label("✓", "ok"), self._period, (self._text, 1), self.times, self.why, self.unfold, self.rewind, spacing=14)
         vbox(line, hbox(self.details, margins=(26, 0, 0, 0)), on=self, margins=(16, 2, 14, 2), spacing=2)
 
-    def show_entry(self, entry: Resolved) -> None:
-        if entry != self.entry:
-            self.entry = entry
-            since = format_recent_time(entry.since_ms, self._context.cluster.now_ms)
-            self._period.setText(f"{since} – {format_clock_second(entry.until_ms)}")
-            self.rewind.setVisible(entry.worst_ms is not None)
-            summary, *details = entry.text.split("\n")
-            self._text.setText(summary)
-            self.details.setText("\n".join(_first_of(details, DETAILS_MAX)))
-            self.unfold.setVisible(bool(details))
-            self.why.setVisible(entry.why is not None)
+    def show_occurrences(self, occurrences: Sequence[Resolved]) -> None:
+        """Show a problem by its latest occurrence, which comes first. The details list all of them."""
+        if occurrences == self._occurrences:
+            return
+        self._occurrences = occurrences
+        latest = occurrences[0]
+        self.entry = latest
+        is_repeated = len(occurrences) > 1
+        details = latest.details
+        if is_repeated:
+            details = [" · ".join((self._period_of(each), *each.details)) for each in occurrences]
+        self._period.setText(self._period_of(latest))
+        self._text.setText(latest.headline)
+        self.times.setText(trn("{n} time", "{n} times", len(occurrences)))
+        self.times.setVisible(is_repeated)
+        self.details.setText("\n".join(_first_of(details, DETAILS_MAX)))
+        self.unfold.setVisible(bool(details))
+        self.why.setVisible(latest.why is not None)
+        self.rewind.setVisible(latest.worst_ms is not None)
+
+    def _period_of(self, entry: Resolved) -> str:
+        return f"{format_recent_time(entry.since_ms, self._context.cluster.now_ms)} – {format_clock_second(entry.until_ms)}"
 
     def _ask_why(self) -> None:
         if self.entry is not None and self.entry.why is not None:

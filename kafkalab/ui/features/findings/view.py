@@ -14,8 +14,9 @@ from kafkalab.ui.features.findings.cards import EntryCard, ResolvedRow
 from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.changes import Part
-from kafkalab.ui.model.ranking.entry import Entry
+from kafkalab.ui.model.ranking.entry import Entry, Resolved
 from kafkalab.ui.model.ranking.of_errors import WholeList, with_errors
+from kafkalab.ui.model.ranking.resolved import folded
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.stage_view import StageView
 from kafkalab.ui.theme.formats import format_clock_second, format_count
@@ -125,9 +126,9 @@ class FindingsView(StageView):
         _show_cards(self.current, current)
         self.advice_section.show_count(len(advice), opens=not current)
         _show_cards(self.advice, advice if self.advice_section.heading.isChecked() else ())
-        self.resolved_section.show_count(len(resolved), opens=True)
-        for row, entry in zip(self.resolved.arrange([entry.key for entry in resolved]), resolved, strict=False):
-            row.show_entry(entry)
+        problems = folded(resolved)
+        self.resolved_section.show_count(len(problems), opens=False)
+        _show_rows(self.resolved, problems if self.resolved_section.heading.isChecked() else ())
 
     def facts_table(self) -> QAbstractItemModel:
         """Return the whole list for export, including what the page has no room for."""
@@ -136,11 +137,17 @@ class FindingsView(StageView):
         for entry in entries:
             lines = filter(None, (entry.sentence, *entry.related, entry.cause, *entry.responses))
             rows.append([entry.sign.glyph, format_clock_second(entry.since_ms) if entry.since_ms else "", "\n".join(lines)])
-        rows += [["✓", format_clock_second(past.since_ms), past.text] for past in resolved]
+        rows += [["✓", format_clock_second(past.since_ms), past.text] for past in sorted(resolved, key=lambda past: -past.since_ms)]
         return text_table([tr("State"), tr("Since"), tr("Details")], rows)
 
     def _whole_list(self) -> WholeList:
         return with_errors(self._context.cluster, self._context.findings, with_routine=self._routine.isChecked())
+
+
+def _show_rows(rows: Rows[ResolvedRow], problems: Sequence[Sequence[Resolved]]) -> None:
+    # A row stays with the first occurrence, so that a repeat does not close its details.
+    for row, occurrences in zip(rows.arrange([occurrences[-1].key for occurrences in problems]), problems, strict=False):
+        row.show_occurrences(occurrences)
 
 
 def _show_cards(cards: Rows[EntryCard], entries: Sequence[Entry]) -> None:

@@ -97,3 +97,11 @@ class Resolved(NamedTuple):
     message: str = ""
     """The text before its translation, if that is known."""
     why: NoticeAction | None = None
+
+    @property
+    def headline(self) -> str:
+        return self.text.partition("\n")[0]
+
+    @property
+    def details(self) -> list[str]:
+        return self.text.split("\n")[1:]

@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from kafkalab.analysis.ranking import Rank, resolved_problems
 from kafkalab.engine.common.texts import joined
 from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.evidence import exception_words
 from kafkalab.ui.model.core.states import NodeState
-from kafkalab.ui.model.listings.findings import labeled_message, owner_label
+from kafkalab.ui.model.listings.findings import labeled_message
 from kafkalab.ui.model.listings.skips import is_unrepaired
 from kafkalab.ui.model.ranking.entry import Resolved
 from kafkalab.ui.model.ranking.of_cluster import OUTAGE, loss_words
@@ -35,8 +36,7 @@ PAST_STATES: Final = {
     "falling-behind": translatable("{name} fell behind."),
     "rebalancing": translatable("{name} kept rebalancing."),
 }
-_PRESENT_TENSE: Final = re.compile(r"(?:(?![.,:] ).)* (?:is|are|has|have|keeps|writes) ")
-"""Matches an untranslated text whose first clause describes a lasting condition instead of an event."""
+_HAD_WARNING: Final = translatable("{name} had the warning “{title}”.")
 
 
 def resolved_entries(cluster: ClusterModel) -> list[Resolved]:
@@ -44,6 +44,14 @@ def resolved_entries(cluster: ClusterModel) -> list[Resolved]:
     episodes = cluster.episodes
     ended = [*map(_of_outage, episodes.past_outages), *(_of_state(cluster, episode) for episode in episodes.past_states)]
     return sorted([*ended, *_of_findings(cluster)], key=lambda entry: -entry.until_ms)
+
+
+def folded(entries: Iterable[Resolved]) -> list[list[Resolved]]:
+    """Put the repeats of each problem together. The problem that began last comes first, and so does its latest occurrence."""
+    repeats: defaultdict[str, list[Resolved]] = defaultdict(list)
+    for entry in sorted(entries, key=lambda entry: -entry.since_ms):
+        repeats[entry.headline].append(entry)
+    return list(repeats.values())
 
 
 def _of_outage(episode: OutageEpisode) -> Resolved:
@@ -57,34 +65,45 @@ def _of_outage(episode: OutageEpisode) -> Resolved:
 
 def _of_state(cluster: ClusterModel, episode: StateEpisode) -> Resolved:
     problem = episode.problem
-    explanation = episode.explanation
-    label = cluster.label_of(problem.application)
-    if explanation is not None and explanation.exception is None:
-        message = joined((labeled_message(cluster, explanation), _other_records(episode, explanation)), " ")
-    elif problem.state == "vanished":
-        message = translatable("{application} exited without leaving its group.").format(application=label)
-    else:
-        message = joined((label, episode.reason), ": ")
-    if problem.state is not None and problem.state in PAST_STATES:
-        is_event = explanation is not None and explanation.exception is None and not _PRESENT_TENSE.match(message)
-        message = message if is_event else joined((PAST_STATES[problem.state].format(name=label), message), "\n")
-    elif explanation is not None:
-        message = _in_past_tense(cluster, explanation, message)
-    key = (problem.key, episode.since_ms)
-    text = tr_message(message)
+    headline, details = _state_words(cluster, episode)
+    shown = headline
+    stored = headline
     if (exception := exception_of(problem)) is not None:
         # The exception's message is shown, but never stored.
         printed = translatable("It had printed {exception}.")
-        text += " " + tr(printed).format(exception=exception_words(exception.latest))
-        message = joined((message, printed.format(exception=exception_words(exception.latest._replace(message="")))), " ")
-    return Resolved(key, problem.rank, episode.since_ms, episode.until_ms, text, episode.worst_ms, message)
+        shown = joined((headline, printed.format(exception=exception_words(exception.latest))), " ")
+        stored = joined((headline, printed.format(exception=exception_words(exception.latest._replace(message="")))), " ")
+    key = (problem.key, episode.since_ms)
+    text = tr_message(joined((shown, details), "\n"))
+    return Resolved(key, problem.rank, episode.since_ms, episode.until_ms, text, episode.worst_ms, joined((stored, details), "\n"))
 
 
-def _in_past_tense(cluster: ClusterModel, finding: Finding, message: str) -> str:
-    if not _PRESENT_TENSE.match(message):
-        return message
-    name = owner_label(cluster, finding) or finding.group or translatable("Cluster")
-    return joined((translatable("{name} had the warning “{title}”.").format(name=name, title=finding.title), message), "\n")
+def _state_words(cluster: ClusterModel, episode: StateEpisode) -> tuple[str, str]:
+    """Return a headline in the past tense, and what was observed at the time."""
+    state = episode.problem.state
+    label = _label_of(cluster, episode.problem.application)
+    finding = episode.explanation
+    if finding is not None and finding.exception is None:
+        observed = joined((labeled_message(cluster, finding), _other_records(episode, finding)), " ")
+        headline = PAST_STATES[state].format(name=label) if state in PAST_STATES else _HAD_WARNING.format(name=label, title=finding.title)
+        return headline, observed
+    if state == "vanished":
+        return translatable("{application} exited without leaving its group.").format(application=label), ""
+    observed = joined((label, episode.reason), ": ")
+    return (PAST_STATES[state].format(name=label), observed) if state in PAST_STATES else (observed, "")
+
+
+def _label_of(cluster: ClusterModel, name: str) -> str:
+    """Return an application's label, even if the application is no longer listed."""
+    return cluster.label_of(name) if name in cluster.applications else application_labels({*cluster.applications, name})[name]
+
+
+def _subject_of(cluster: ClusterModel, finding: Finding) -> str:
+    """Name a finding's application. One that is about a whole group belongs to the group's application, if there is only one."""
+    if finding.application:
+        return _label_of(cluster, cluster.owner_of(finding))
+    users = [application.label for application in cluster.applications.values() if finding.group in application.groups]
+    return users[0] if len(users) == 1 else finding.group or translatable("Cluster")
 
 
 def _other_records(episode: StateEpisode, explanation: Finding) -> str:
@@ -105,5 +124,6 @@ def _of_findings(cluster: ClusterModel) -> Iterator[Resolved]:
     for problem in resolved_problems(cluster.episodes.untold(warnings, cluster.owner_of), summaries):
         first = problem.findings[0]
         until_ms = max(finding.last_ms for finding in problem.findings)
-        message = _in_past_tense(cluster, first, labeled_message(cluster, first))
+        headline = _HAD_WARNING.format(name=_subject_of(cluster, first), title=first.title)
+        message = joined((headline, labeled_message(cluster, first)), "\n")
         yield Resolved(first.key, Rank.WARNING, first.first_ms, until_ms, tr_message(message), until_ms, message)

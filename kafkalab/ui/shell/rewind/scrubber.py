@@ -94,7 +94,7 @@ class Scrubber(QWidget):
         """
         findings = self._context.findings.of(self._history.live)
         problems = [_Mark(entry.since_ms, entry.sentence, entry.rank) for entry in findings.entries if entry.is_problem]
-        problems += (_Mark(entry.since_ms, entry.text, entry.rank) for entry in findings.resolved())
+        problems += (_Mark(entry.since_ms, entry.headline, entry.rank) for entry in findings.resolved())
         if (outage := self._history.live.episodes.outage) is not None and problems:
             # It keeps the color that it had at its worst.
             problems.append(_Mark(outage.since_ms, outage.headline, outage.rank))

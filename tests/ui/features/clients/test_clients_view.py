@@ -142,7 +142,9 @@ def test_an_error_that_a_retry_has_overcome_marks_nothing(live: LiveWindow) -> N
     with connect(live.lab, "patient") as producer:
         assert not send(producer, "plain")
         live.lab.clear_rules()
-        rows = tab(live, "all", FINDINGS).resolved
+        view = tab(live, "all", FINDINGS)
+        view.resolved_section.heading.click()
+        rows = view.resolved
         live.wait(lambda: any(row.entry.text.startswith("patient recovered from NOT_ENOUGH_REPLICAS") for row in rows.widgets))
         assert last_error(live.context.cluster, live.context.cluster.applications["patient"]) is None
 

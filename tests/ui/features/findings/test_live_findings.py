@@ -83,7 +83,7 @@ def test_one_click_says_that_a_consumer_polls_too_late(live: LiveWindow) -> None
     assert "max.poll.interval.ms" in view.current.widgets[0].entry.headline
     assert stage.diagnosis.shown is None
     live.trigger("findings.clear")
-    live.wait(lambda: not view.current.widgets and not view.resolved.widgets)
+    live.wait(lambda: not view.current.widgets and view.resolved_section.isHidden())
 
 
 def test_one_click_names_the_open_transaction_and_two_more_abort_it(live: LiveWindow) -> None:

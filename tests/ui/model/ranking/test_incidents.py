@@ -39,7 +39,8 @@ def restart(model, tmp_path):
 
 def cause(kind, offset=-1, **fields):
     text = f"{kind} at {offset}."
-    return replace(finding(kind, "billing", application="flights"), text=text, topic="orders", partition=0, offset=offset, **fields)
+    found = finding(kind, "billing", application="flights")
+    return replace(found, title=kind, text=text, topic="orders", partition=0, offset=offset, **fields)
 
 
 def skip(model, end=10, **fields):
@@ -55,20 +56,24 @@ def texts(findings):
     return [entry.text for entry in findings.resolved()]
 
 
+def details(findings):
+    return [entry.details for entry in findings.resolved()]
+
+
 @pytest.mark.parametrize("sequel", [cause("never-left", severity="hint"), cause("missed-heartbeats"), cause("stopped-consuming")])
 def test_a_resolved_row_keeps_its_best_explanation(model, findings, sequel):
     best = cause("quits-after-batch", 12)
     tell(model, "exited", best, **VANISHED)
     tell(model, "exited", replace(best, is_over=True), sequel, **VANISHED)
     tell(model, "ok")
-    assert texts(findings) == [best.text]
+    assert details(findings) == [[best.text]]
 
 
 def test_a_better_explanation_replaces_a_vague_one(model, findings):
     tell(model, "stuck", cause("no-progress", 12))
     tell(model, "stuck", cause("same-offset", 12))
     tell(model, "ok")
-    assert texts(findings) == [cause("same-offset", 12).text]
+    assert details(findings) == [[cause("same-offset", 12).text]]
 
 
 def test_a_slow_consumer_that_crashes_is_resolved_as_a_crash(model, findings):
@@ -91,7 +96,7 @@ def test_a_corrected_record_is_not_kept(model, findings):
     tell(model, "stuck", cause("no-progress", 10))
     tell(model, "stuck", cause("no-progress", 12))
     tell(model, "ok")
-    assert texts(findings) == [cause("no-progress", 12).text]
+    assert details(findings) == [[cause("no-progress", 12).text]]
 
 
 @pytest.mark.parametrize("is_over", [False, True])
@@ -173,9 +178,9 @@ def test_a_stored_row_follows_the_language(model, findings, restart, monkeypatch
     tell(model, "ok")
     monkeypatch.setattr(language, "_forms", {(text.template, ""): ["{offset}: failed"]})
     later = restart(findings)
-    assert texts(later) == ["12: failed"]
+    assert details(later) == [["12: failed"]]
     monkeypatch.setattr(language, "_forms", {})
-    assert texts(restart(later)) == [text]
+    assert details(restart(later)) == [[text]]
 
 
 def test_skipped_records_survive_restarts_until_they_are_dismissed(model, findings, restart):
