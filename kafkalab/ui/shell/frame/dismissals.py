@@ -27,7 +27,7 @@ def _parts(found: Diagnosis | None) -> list[Diagnosis]:
 
 def _identify(subject: Link | None, found: Diagnosis) -> _Banner:
     if found.entry is None:
-        return _Banner(subject, found.key or found.headline, found.tone)
+        return _Banner(subject, found.headline if found.key is None else found.key, found.tone)
     return _Banner(subject, found.entry.key, found.tone, found.entry.marked)
 
 
