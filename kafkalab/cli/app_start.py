@@ -23,10 +23,10 @@ def open_app(
     from kafkalab.cli.display import no_display, no_qt
 
     def explain(why: str) -> int:
-        typer.echo(f"kafkalab {command}: " + why.replace("kafkalab serve", f"kafkalab {headless_command}"), err=True)
+        typer.echo(f"kafkalab {command}: {why}", err=True)
         return EXIT_FAILED
 
-    if (why := no_display(os.environ)) is not None:
+    if (why := no_display(os.environ, headless_command)) is not None:
         return explain(why)
     from kafkalab.host.remote_host import start_host_process
     from kafkalab.lab.options import ClusterOptions
@@ -37,7 +37,7 @@ def open_app(
         with long_lived_imports():
             from kafkalab.app import run as run_window
     except ImportError as error:
-        if (why := no_qt(error)) is None:
+        if (why := no_qt(error, headless_command)) is None:
             raise
         if process is not None:
             process.close()

@@ -10,28 +10,28 @@ from typing import Final
 
 from kafkalab.cli.qt_libraries import PACKAGE_BY_LIBRARY, can_load_x11_plugin, missing_libraries
 
-WAY_OUT: Final = "Start KafkaLab in a desktop session, or run a headless cluster: kafkalab serve"
+WAY_OUT: Final = "Start KafkaLab in a desktop session, or run a headless cluster: kafkalab {command}"
 
 
-def no_display(environment: Mapping[str, str]) -> str | None:
+def no_display(environment: Mapping[str, str], headless_command: str = "serve") -> str | None:
     """Explain why the UI cannot be shown and how to fix the problem. Return None if the UI can be shown."""
     # Only Qt's xcb platform plugin on Linux needs an X server.
     if sys.platform != "linux" or environment.get("QT_QPA_PLATFORM", "") not in ("", "xcb") or environment.get("WAYLAND_DISPLAY"):
         return None
     display = environment.get("DISPLAY")
     if not display:
-        return f"There is no display: DISPLAY is not set. {WAY_OUT}"
+        return f"There is no display: DISPLAY is not set. {WAY_OUT.format(command=headless_command)}"
     if not _is_reachable(display):
-        return f"The display {display} is not responding. {WAY_OUT}"
+        return f"The display {display} is not responding. {WAY_OUT.format(command=headless_command)}"
     return None if can_load_x11_plugin() else _what_to_install()
 
 
-def no_qt(error: ImportError) -> str | None:
+def no_qt(error: ImportError, headless_command: str = "serve") -> str | None:
     """If the error is caused by a missing system library that Qt needs, return instructions for the user. Otherwise, return None."""
     # Match on the "Qt" prefix. When an extension module fails to load, the error contains only its unqualified name, such as QtGui.
     if isinstance(error, ModuleNotFoundError) or not (error.name or "").startswith("Qt"):
         return None
-    advice = "Install the system package for that library, or run a headless cluster: kafkalab serve"
+    advice = f"Install the system package for that library, or run a headless cluster: kafkalab {headless_command}"
     return _what_to_install() or f"Qt cannot be loaded: {error}. {advice}"
 
 

@@ -195,6 +195,11 @@ def test_a_command_without_a_dialog_of_its_own_asks_for_its_arguments(context: W
     assert "key=value" in dialog.fault()
 
 
+def test_the_button_of_a_command_has_its_whole_title(context: WindowContext) -> None:
+    dialog = AnyCommandDialog(context, COMMANDS["power_loss"], {"node_id": 2})
+    assert dialog.submit_button.text() == COMMANDS["power_loss"].title
+
+
 @pytest.mark.parametrize("name", COMMANDS)
 @pytest.mark.integration
 def test_every_command_can_be_asked_for_in_a_dialog(context: WindowContext, name: str) -> None:

@@ -24,6 +24,10 @@ def test_a_missing_display_is_named_with_advice() -> None:
         assert refusal is not None and reason in refusal and "kafkalab serve" in refusal
 
 
+def test_the_advice_names_the_command_that_needs_no_display() -> None:
+    assert no_display({}, "exec").endswith("kafkalab exec")
+
+
 def test_other_platforms_need_no_x_server() -> None:
     assert no_display({"QT_QPA_PLATFORM": "offscreen"}) is None
     assert no_display({"WAYLAND_DISPLAY": "wayland-0"}) is None

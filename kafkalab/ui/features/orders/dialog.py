@@ -27,8 +27,7 @@ class AnyCommandDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, command: Command, given: Mapping[str, Any]) -> None:
         title = tr_message(command.title)
-        # An English title starts with a verb, so its first word can serve as the button label. This does not work for translated titles.
-        super().__init__(context, title, title.split()[0] if title == command.title else title, tr(command.marks.tip))
+        super().__init__(context, title, title, tr(command.marks.tip))
         self._command = command
         self._fields: dict[str, QWidget] = {}
         for parameter in command.parameters:
