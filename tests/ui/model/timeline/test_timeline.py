@@ -75,7 +75,7 @@ def test_every_engine_event_has_timeline_text() -> None:
     model = ClusterModel()
     values = {"int": 3, "float": 3.0, "str": "word", "bool": True, "ResourceKind": "group", "tuple[int, ...]": (1, 2)}
     values |= {"tuple[SettingChange, ...]": (ev.SettingChange("a", "b"),), "tuple[OffsetMove, ...]": (ev.OffsetMove("t", 0, 2, 1),)}
-    values |= {"tuple[tuple[str, int], ...]": (("share.version", 2),), "tuple[str, ...]": ("a", "b")}
+    values |= {"tuple[tuple[str, int], ...]": (("share.version", 2),), "tuple[str, ...]": ("a", "b"), "int | None": 9}
     kinds = [kind for kind in vars(ev).values() if isinstance(kind, type) and issubclass(kind, ev.Event) and kind is not ev.Event]
     assert len(kinds) > 20
     for kind in kinds:
