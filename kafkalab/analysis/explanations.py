@@ -134,6 +134,7 @@ EXPLANATIONS: Final[Mapping[str, Explains]] = {
     "open-transaction": Explains(symptoms=("lag-at-exit", "no-progress", "stopped-writing", "unread-records")),
     "poison-record": Explains(symptoms=("unacknowledged-at-exit",)),
     "rebalance-blocked": Explains(symptoms=("never-commits", "never-fetched")),
+    "restart-skips-records": Explains(symptoms=("began-at-end", "unread-records")),
     "timed-out-while-paused": Explains(symptoms=_EVICTION),
     # Other findings about producers
     "failed-in-client": Explains(symptoms=("never-sent", "stopped-writing"), is_provoked=True),

@@ -2402,6 +2402,49 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/analysis/findings/diagnoses/restart_gaps.py</name>
+    <message>
+      <source>If it needs those records, use a fixed {setting} and commit offsets.</source>
+      <translation>해당 레코드가 필요하다면 고정된 {setting} 값을 사용하고 오프셋을 커밋하세요.</translation>
+    </message>
+    <message>
+      <source>Restarted without a group</source>
+      <translation>그룹 없이 재시작됨</translation>
+    </message>
+    <message>
+      <source>It reads without a group, so it had no committed offset to resume from.</source>
+      <translation>그룹 없이 읽기 때문에 이어서 읽을 커밋된 오프셋이 없었습니다.</translation>
+    </message>
+    <message>
+      <source>Restarted with a new group</source>
+      <translation>새 그룹으로 재시작됨</translation>
+    </message>
+    <message>
+      <source>It used a new group, {group}, which had no committed offset to resume from.</source>
+      <translation>새 그룹 {group}에는 이어서 읽을 커밋된 오프셋이 없었습니다.</translation>
+    </message>
+    <message>
+      <source>Restarted without a committed offset</source>
+      <translation>커밋된 오프셋 없이 재시작됨</translation>
+    </message>
+    <message>
+      <source>Group {group} had no committed offset for that partition.</source>
+      <translation>그룹 {group}에는 해당 파티션의 커밋된 오프셋이 없었습니다.</translation>
+    </message>
+    <message>
+      <source>If it needs those records, commit offsets before it exits, and configure {setting} to start from the earliest offset.</source>
+      <translation>해당 레코드가 필요하다면 종료하기 전에 오프셋을 커밋하고, 가장 오래된 오프셋부터 읽도록 {setting} 설정을 변경하세요.</translation>
+    </message>
+    <message>
+      <source>Records skipped by a restart</source>
+      <translation>재시작으로 건너뛴 레코드</translation>
+    </message>
+    <message>
+      <source>{client} stopped before offset {stopped} of {partition}, and resumed at offset {resumed} after a restart.</source>
+      <translation>{client}: {partition}의 오프셋 {stopped} 앞에서 멈췄고, 재시작 후 오프셋 {resumed}부터 다시 읽었습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/analysis/findings/diagnoses/restarts.py</name>
     <message>
       <source>Records reprocessed on every start</source>

@@ -15,12 +15,14 @@ from kafkalab.analysis.applications.faults import Faults
 from kafkalab.analysis.applications.progress import Received, Start
 from kafkalab.analysis.applications.recovery import note_work
 from kafkalab.analysis.applications.state import (
+    STRETCHES_MAX,
     Application,
     ConnectionId,
     GroupSession,
     Progress,
     Reading,
     Source,
+    Stretch,
     TrackedClient,
     Writing,
     add_names,
@@ -69,9 +71,13 @@ class RecordCounter:
 
     def records_between(self, reading: Reading, partition: int, start: int, end: int) -> int:
         """Return the number of offsets in a range, excluding the known transaction markers."""
+        return self.records_in(LogPlace(reading.topic_id, reading.topic, partition), start, end)
+
+    def records_in(self, place: LogPlace, start: int, end: int) -> int:
+        """Like :meth:`records_between`, for any partition."""
         if end <= start:
             return 0
-        log = self._logs.get(LogPlace(reading.topic_id, reading.topic, partition))
+        log = self._logs.get(place)
         return end - start if log is None else log.markers.records(start, end)
 
     def take_reports(self, reports: Sequence[NodeReport]) -> None:
@@ -99,6 +105,10 @@ class RecordCounter:
                 _on_offset(client, fact)
                 if fact.is_commit:
                     note_work(client.instance, "commit", fact.group, fact.connection[0], (fact.at_ms, fact.at_ms), self._faults)
+        for report in reports:
+            # These also show where a consumer waits that has received nothing.
+            for started in report.started:
+                _extend_stretch(self._client_of(started.application, started.instance, started.client_id, started.at_ms), started)
         if deleted := {topic_id for report in reports for topic_id in report.deleted_topics}:
             self._logs = {place: log for place, log in self._logs.items() if place.topic_id not in deleted}
         if any(report.has_gap for report in reports):
@@ -175,8 +185,8 @@ class RecordCounter:
         records = sum(log.markers.records(start, end) for start, end in ranges)
         if given.share_group and client.latest_session(given.share_group) is None:
             client.session(given.share_group, given.at_ms)
-        opened_ms = given.at_ms - (given.order_ms - given.connection[2])
-        source = Source(client, place.topic, connection_id(given.connection), opened_ms, given.at_ms, records)
+        source = _source(client, given, records)
+        _extend_stretch(client, given)
         reading = reading_of(source, (given.share_group,) if given.share_group else source.groups)
         reading.is_shared = bool(given.share_group)
         progress = _progress_in(reading, place, client)
@@ -195,6 +205,22 @@ class RecordCounter:
             progress.client = client
             progress.session = session
         progress.position = given.end_offset
+
+
+def _source(client: TrackedClient, given: Given, records: int = 0) -> Source:
+    opened_ms = given.at_ms - (given.order_ms - given.connection[2])
+    return Source(client, given.place.topic, connection_id(given.connection), opened_ms, given.at_ms, records)
+
+
+def _extend_stretch(client: TrackedClient, given: Given) -> None:
+    if given.share_group or given.place.topic in INTERNAL_TOPICS or given.start_offset < 0:
+        return
+    stretches = client.instance.stretches
+    if (stretch := stretches.get(given.place)) is not None:
+        stretch.start_offset = min(stretch.start_offset, given.start_offset)
+        stretch.end_offset = max(stretch.end_offset, given.end_offset)
+    elif len(stretches) < STRETCHES_MAX:
+        stretches[given.place] = Stretch(_source(client, given), given.start_offset, given.end_offset)
 
 
 def _progress_in(reading: Reading, place: LogPlace, client: TrackedClient) -> Progress:
@@ -261,6 +287,8 @@ def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:
     topic = fact.place.topic
     session = client.session(fact.group, fact.at_ms)
     add_names(session.topics, [topic])
+    if fact.offset < 0 and not fact.is_commit and len(client.instance.missing_offsets) < STRETCHES_MAX:
+        client.instance.missing_offsets.add((fact.group, fact.place))
     if fact.is_commit:
         client.instance.reach("committed")
         recount(application, topic)

@@ -25,6 +25,7 @@ from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSampled
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.identity import is_unresolved, part_name
 from kafkalab.engine.telemetry.ledger import FetchMatch
+from kafkalab.engine.telemetry.ledger_reports import LogPlace
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -34,6 +35,8 @@ _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zs
 ENTRIES_MAX: Final = 256
 """The maximum number of instances per application, topics per application, and clients per instance."""
 SESSIONS_MAX: Final = 32
+STRETCHES_MAX: Final = 1_024
+"""For how many partitions an instance's first and last offsets are kept. Further partitions are left out."""
 WRITING_MS: Final = 5_000
 """A process counts as writing for this long after a write."""
 POLLING_MS: Final = 12_000
@@ -233,6 +236,9 @@ class Instance:
     """The broker that last served each of the instance's partitions and groups, and when."""
     recovery: Recovery | None = None
     """The recovery from the latest broker failure that affected the instance."""
+    stretches: dict[LogPlace, Stretch] = field(default_factory=dict)
+    missing_offsets: set[tuple[str, LogPlace]] = field(default_factory=set)
+    """The groups and partitions for which it has looked up the committed offset, and found none. Both are written by counting.py."""
 
     @property
     def pid(self) -> int | None:
@@ -319,6 +325,18 @@ class Source:
     def groups(self) -> tuple[str, ...]:
         matches = self.client.matches.get(self.connection, ())
         return groups_of_fetch((self.topic,), self.client.group_uses, matches, opened_ms=self.opened_ms, at_ms=self.at_ms)
+
+
+@dataclass(slots=True, eq=False)
+class Stretch:
+    """The lowest and the highest position of one instance in a partition, in any group. They are equal if it has received nothing."""
+
+    source: Source
+    """Its first fetch."""
+    start_offset: int
+    end_offset: int
+    is_compared: bool = False
+    """Whether a diagnosis has taken it up, to compare it with the previous run."""
 
 
 @dataclass(slots=True, eq=False)

@@ -88,8 +88,8 @@ class ApplicationTracker:
         """The :class:`GroupSession` objects that existed before the last call to :meth:`clear`. They are kept so that later fetches can
         still be matched to their consumer groups.
         """
-        self._counter = RecordCounter(self.by_name, self._client, self.faults)
-        self._lag_meter = LagMeter(view, self._counter)
+        self.counter = RecordCounter(self.by_name, self._client, self.faults)
+        self._lag_meter = LagMeter(view, self.counter)
         self._role_watch = RoleWatch(view, groups)
         judge = StoppageJudge(view, Suspects(self.deliveries), self.faults.pauses, self._prefetches)
         self._consumer_watch = ConsumerWatch(groups, self.faults, judge)
@@ -166,9 +166,9 @@ class ApplicationTracker:
                 ungrouped = [topic for group, topic in application.readings if group == NO_GROUP]
                 for topic in ungrouped:
                     recount(application, topic)
-        self._counter.take_reports(update.reports)
+        self.counter.take_reports(update.reports)
         for topic, level in update.totals.items():
-            self._counter.take_totals(topic, level)
+            self.counter.take_totals(topic, level)
 
     def take_stack(self, event: StackSampled) -> None:
         for application in self.by_name.values():

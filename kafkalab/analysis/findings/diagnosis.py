@@ -120,6 +120,7 @@ class ClientDiagnosis:
         other_application: str = "",
         skipped: SkippedRecords | None = None,
         instances: tuple[str, ...] = (),
+        title: str = "",
     ) -> None:
         """Create or update the finding for the given client and subject.
 
@@ -129,6 +130,7 @@ class ClientDiagnosis:
         :param record: the partition and offset of the record in ``topic`` that the text is about.
         :param skipped: all the records that the group has skipped for this reason. Build it with ``skipped.added``.
         :param instances: the ids of the instances that it is about. By default, they are inferred from the other arguments.
+        :param title: a more specific title than the kind's.
         """
         cluster = self.cluster
         application = cluster.applications.by_name.get(client.application)
@@ -175,7 +177,7 @@ class ClientDiagnosis:
             client_id=client.client_id,
             text=text,
             advice=advice,
-            title=self.title,
+            title=title or self.title,
             severity=severity or ("hint" if is_young else self.severity),
             setting=name,
             library=cluster.library(client),

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.ledger import spans
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.findings import Finding, SkippedRange, SkippedRecords
 
@@ -16,6 +17,9 @@ if TYPE_CHECKING:
 RANGES_MAX: Final = 100
 """Further records are only counted."""
 RANGES_TOLD_MAX: Final = 5
+
+OffsetRanges = Mapping[int, Iterable[tuple[int, int]]]
+"""Start and end offsets, keyed by partition."""
 
 
 def added(cluster: ClusterMirror, before: Finding | None, group: str, topic: str, new: SkippedRange) -> SkippedRecords:
@@ -40,11 +44,24 @@ def combined(first: SkippedRecords | None, second: SkippedRecords | None) -> Ski
 
 def without(skipped: SkippedRecords, partition: int, offset: int) -> SkippedRecords | None:
     """Take back one record that was not skipped after all. Return None if no other record is left."""
-    ranges: list[SkippedRange] = []
-    for each in skipped.ranges:
-        parts = (each._replace(end_offset=offset), each._replace(start_offset=offset + 1)) if each.holds(partition, offset) else (each,)
-        ranges += (part for part in parts if part.records)
+    ranges = ranges_without(skipped.ranges, {partition: [(offset, offset + 1)]})
     return skipped._replace(records=skipped.records - 1, ranges=tuple(ranges[:RANGES_MAX])) if skipped.records > 1 else None
+
+
+def without_read(skipped: SkippedRecords, read: OffsetRanges) -> SkippedRecords | None:
+    """Take back the records that were read after all. Return None if no other record is left."""
+    ranges = ranges_without(skipped.ranges, read)
+    records = _count(ranges) + _unlisted(skipped)
+    return skipped._replace(records=records, ranges=tuple(ranges[:RANGES_MAX])) if records else None
+
+
+def ranges_without(ranges: Iterable[SkippedRange], removed: OffsetRanges) -> list[SkippedRange]:
+    """Return the parts of ``ranges`` that ``removed`` does not cover."""
+    return [
+        SkippedRange(each.partition, start, end)
+        for each in ranges
+        for start, end in spans.without(each.start_offset, each.end_offset, sorted(removed.get(each.partition, ())))
+    ]
 
 
 def were_read_again(cluster: ClusterMirror, finding: Finding) -> bool:

@@ -81,6 +81,11 @@ class _Groups:
         ungrouped = [visit for visit in passage.visits if not visit.group]
         for application in {visit.application for visit in ungrouped}:
             yield _visited(record, application, "", [visit for visit in ungrouped if visit.application == application])
+        # The ledger follows only groups, so nothing else shows that a reader without one has passed a record.
+        skippers = {each.application for each in self._skips if not each.group and self._lists(each, record)}
+        if record.transaction != "aborted":
+            for application in skippers - {visit.application for visit in passage.visits}:
+                yield TracedReader(application, "", "skipped")
         for group in {*self._applications[record.topic], *passage.groups}:
             known = passage.groups.get(group, GroupPassage("", False if passage.is_observed else None, False, -1))
             visits = [visit for visit in passage.visits if visit.group == group]
@@ -137,7 +142,12 @@ class _Groups:
         return reader._replace(status=status, warning=warning, skip_reason=reason, exception=exception)
 
     def _has_skipped(self, finding: Finding, record: TracedRecord, reader: TracedReader) -> bool:
-        if finding.skipped is None or (finding.group, finding.topic) != (reader.group, record.topic) or record.is_lost:
+        is_same_reader = finding.group == reader.group and (bool(reader.group) or finding.application == reader.application)
+        return is_same_reader and self._lists(finding, record)
+
+    def _lists(self, finding: Finding, record: TracedRecord) -> bool:
+        """Whether a record is among a finding's skipped records."""
+        if finding.skipped is None or finding.topic != record.topic or record.is_lost:
             return False
         topic = self._view.get(TopicKey(record.topic))
         is_same_topic = topic is None or topic.topic_id == finding.skipped.topic_id

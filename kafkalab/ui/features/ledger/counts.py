@@ -23,7 +23,7 @@ from kafkalab.ui.model.listings.ledger_words import (
     given_up_count,
     limit_words,
 )
-from kafkalab.ui.model.listings.skips import skips_in, uncounted_words
+from kafkalab.ui.model.listings.skips import are_skips_counted, skips_in, uncounted_words
 from kafkalab.ui.model.state.ledger import Count, Scope
 from kafkalab.ui.model.why import CountOf
 from kafkalab.ui.shell.context import WindowContext
@@ -99,14 +99,15 @@ class LedgerLine(StageView):
 
     def _conclusion(self, scope: Scope, counts: dict[str, Count], *, is_limited: bool) -> tuple[str, str]:
         """Return what the counts do not say, in full and in brief."""
-        if not self._context.hides_diagnoses and (skips := skips_in(self._context.cluster, scope)):
+        skips = skips_in(self._context.cluster, scope)
+        if skips and not self._context.hides_diagnoses:
             return uncounted_words(skips), tr("skips in Findings")
         if any(counts[kind].value for kind in _PROBLEMS):
             return "", ""
         if is_limited:
             return tr("no problems found, but the counts may be incomplete"), tr("may be incomplete")
-        if self._has_reset_forward(scope):
-            # The ledger does not count a skipped record that the group had fetched.
+        # After a reset, the ledger does not count a skipped record that the group had fetched.
+        if skips or self._has_reset_forward(scope) or not are_skips_counted(self._context.cluster, scope):
             return tr("no records lost, duplicated or reordered"), tr("none lost")
         return tr("no records lost, duplicated, reordered or skipped"), tr("none lost")
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from kafkalab.analysis.applications.wording import skipped_sentence
-from kafkalab.analysis.findings.skipped import RANGES_MAX
+from kafkalab.analysis.findings.skipped import RANGES_MAX, ranges_without
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.findings import Finding, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.ledger import LedgerEntry
@@ -24,7 +24,7 @@ def is_unrepaired(cluster: ClusterModel, finding: Finding) -> bool:
     if finding.skipped is None or topic is None or topic.topic_id != finding.skipped.topic_id:
         return False
     # A group that has no members and has never committed does not exist, although a consumer may be reading with its id.
-    return finding.group in cluster.groups or not finding.is_resolved
+    return not finding.group or finding.group in cluster.groups or not finding.is_resolved
 
 
 def skipped_ms(finding: Finding) -> float:
@@ -38,9 +38,38 @@ def urgency(finding: Finding) -> tuple[bool, float]:
 
 
 def skips_in(cluster: ClusterModel, scope: Scope) -> list[Finding]:
-    """Return the findings about the skipped records in a part of the ledger. The ledger itself does not count them."""
-    found = (finding for finding in cluster.findings if is_unrepaired(cluster, finding))
-    return [finding for finding in found if scope.topic in ("", finding.topic) and scope.has_group(finding.group)]
+    """Return the findings about the skipped records in a part of the ledger that the ledger itself does not count."""
+    found = (finding for finding in cluster.findings if is_unrepaired(cluster, finding) and _is_in_scope(cluster, finding, scope))
+    return [finding for finding in found if not _is_in_ledger(cluster, finding)]
+
+
+def _is_in_scope(cluster: ClusterModel, finding: Finding, scope: Scope) -> bool:
+    if scope.topic not in ("", finding.topic):
+        return False
+    if finding.group:
+        return scope.has_group(finding.group)
+    return not scope.group and scope.application in ("", finding.application, cluster.owner_of(finding))
+
+
+def _is_in_ledger(cluster: ClusterModel, finding: Finding) -> bool:
+    if finding.skipped is None or not finding.group:
+        return False
+    counted = defaultdict(list)
+    for entry in cluster.ledger.entries(Scope(finding.topic, group=finding.group), "skipped"):
+        counted[entry.partition].append((entry.start_offset, entry.end_offset))
+    return bool(counted) and not ranges_without(finding.skipped.ranges, counted)
+
+
+def are_skips_counted(cluster: ClusterModel, scope: Scope) -> bool:
+    """Whether the ledger follows every reader in a scope, and there is at least one. It follows only groups."""
+    if not cluster.ledger.has_counts(scope, "skipped"):
+        return False
+    for application in cluster.applications.values():
+        is_included = scope.application in (application.name, application.shared_name) or not (scope.application or scope.group)
+        if is_included and application.summary is not None:
+            if any(not reads.group and scope.topic in ("", reads.topic) for reads in application.summary.reads):
+                return False
+    return True
 
 
 def counted_skips(cluster: ClusterModel, after_ms: float) -> Iterator[Finding]:

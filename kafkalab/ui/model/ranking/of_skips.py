@@ -74,7 +74,7 @@ def _entry(cluster: ClusterModel, key: SkipKey, findings: Sequence[Finding]) -> 
     else:
         title = cluster.label_of(key.application)
         marked = frozenset({Link.application(key.application)})
-        pages = frozenset(Link.group(finding.group) for finding in findings)
+        pages = frozenset(Link.group(finding.group) for finding in findings if finding.group)
     return Entry(
         key=key,
         rank=finding_rank(first),

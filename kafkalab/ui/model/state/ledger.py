@@ -126,6 +126,10 @@ class LedgerBook:
         limits = {limit for counts in rows for limit in counts.limits if is_lower_bound(kind, (limit,))}
         return Count(sum(getattr(counts, kind) for counts in rows), tuple(sorted(limits)))
 
+    def has_counts(self, scope: Scope, kind: str) -> bool:
+        """Whether the ledger counts ``kind`` for any client in ``scope``. Otherwise, a total of 0 says nothing."""
+        return any(self._rows(self._counts, scope, kind))
+
     def troubles(self, scope: Scope, kind: str) -> dict[tuple[str, str], int]:
         """Break down a record count, such as the number of lost records, by topic and by application or group id. Zero counts are omitted.
         The call is cheap if no problems of this kind have been found.

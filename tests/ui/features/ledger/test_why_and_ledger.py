@@ -15,6 +15,7 @@ from syrupy.assertion import SnapshotAssertion
 
 from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry import ledger as lg
+from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, TopicReads
 from kafkalab.engine.telemetry.events import OffsetMove, OffsetsReset
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey
@@ -82,6 +83,19 @@ def lose(window: MainWindow, records: int, **more: object) -> None:
     }
     window.apply(model.apply([], levels, 0, model.now_ms + 1))
     window.refresh()
+
+
+def show_levels(window: MainWindow, levels: dict[object, object]) -> None:
+    window.apply(window.cluster.apply([], levels, 0, window.cluster.now_ms + 1))
+    window.refresh()
+
+
+def count_group(window: MainWindow, topic: str, skipped: int = 0) -> None:
+    show_levels(window, {lg.LedgerKey(topic): lg.LedgerLevel(groups=(lg.GroupCounts("billing", skipped=skipped),))})
+
+
+def read_without_group(window: MainWindow, topic: str) -> None:
+    show_levels(window, {ApplicationKey("tail.py"): ApplicationSummary(name="tail.py", reads=(TopicReads(topic, records=5),))})
 
 
 def counts(window: MainWindow) -> list[str]:
@@ -318,11 +332,58 @@ def test_a_growing_loss_has_one_row_and_its_cause_chain_survives_rewind(qtbot: Q
 def test_the_ledger_tells_of_skipped_records_that_it_does_not_count(window: MainWindow, snapshot: SnapshotAssertion) -> None:
     model = window.cluster
     window.context.show_link(Link.topic("orders"))
+    count_group(window, "orders")
     verdict = window.findChild(LedgerLine).verdict
     before = str.__str__(verdict.whole_text())
     window.apply(model.apply([], {FindingsKey(): FindingsLevel(findings=(skip(model),))}, 0, model.now_ms + 1))
     window.refresh()
     assert [before, str.__str__(verdict.whole_text())] == snapshot
+
+
+@pytest.mark.parametrize(
+    ("has_group", "ungrouped_topic", "link", "denies_skips"),
+    [
+        (True, "payments", Link.topic("orders"), True),
+        (False, "payments", Link.topic("orders"), False),
+        (True, "orders", Link.topic("orders"), False),
+        (True, "orders", Link.application("tail.py"), False),
+    ],
+)
+def test_the_ledger_denies_skips_only_where_it_counts_them(
+    window: MainWindow, has_group: bool, ungrouped_topic: str, link: Link, denies_skips: bool
+) -> None:
+    if has_group:
+        count_group(window, "orders")
+    read_without_group(window, ungrouped_topic)
+    window.show_link(link)
+    assert ("skipped" in window.findChild(LedgerLine).verdict.whole_text()) is denies_skips
+
+
+def test_the_skips_of_a_reader_without_a_group_stay_on_its_own_page(window: MainWindow) -> None:
+    read_without_group(window, "orders")
+    found = replace(skip(window.cluster), application="tail.py", group="")
+    show_levels(window, {FindingsKey(): FindingsLevel(findings=(found,))})
+    verdict = window.findChild(LedgerLine).verdict
+    window.show_link(Link.application("tail.py"))
+    assert found.title in verdict.whole_text()
+    show_levels(window, {ApplicationKey("shop.py"): ApplicationSummary(name="shop.py")})
+    window.show_link(Link.application("shop.py"))
+    assert found.title not in verdict.whole_text()
+
+
+def test_skips_that_the_ledger_counts_are_not_reported_twice(window: MainWindow) -> None:
+    found = replace(skip(window.cluster), group="billing")
+    step = lg.LedgerStep()
+    entries = tuple(
+        lg.LedgerEntry("skipped", "orders", *each, each.records, "seek", step, group="billing") for each in found.skipped.ranges
+    )
+    window.show_link(Link.topic("orders"))
+    count_group(window, "orders", found.skipped.records)
+    show_levels(window, {FindingsKey(): FindingsLevel(findings=(found,))})
+    verdict = window.findChild(LedgerLine).verdict
+    assert found.title in verdict.whole_text()
+    show_levels(window, {lg.LedgerEntriesKey("orders", entries[0].partition): lg.LedgerEntriesLevel(entries=entries)})
+    assert found.title not in verdict.whole_text()
 
 
 def test_a_hint_about_the_cluster_is_only_in_the_list(window: MainWindow) -> None:
@@ -339,6 +400,8 @@ def test_the_ledger_does_not_deny_skips_after_an_offset_was_moved_forward(window
     model = window.cluster
     moves = (OffsetMove("orders", 0, 3, 4), OffsetMove("payments", 0, 4, 3))
     window.apply(model.apply([OffsetsReset(at_ms=model.now_ms, node_id=1, group_id="billing", moves=moves)], {}, 0, model.now_ms + 1))
+    count_group(window, "orders")
+    count_group(window, "payments")
     verdict = window.findChild(LedgerLine).verdict
     window.show_link(Link.topic("orders"))
     assert "skipped" not in verdict.whole_text()

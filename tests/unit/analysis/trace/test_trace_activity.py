@@ -296,6 +296,22 @@ def test_a_reader_says_why_it_skipped_a_record(brokers: Brokers, offset: int, ch
     assert (finding.title in reader_words(record, reader)) is is_named
 
 
+@pytest.mark.parametrize(
+    ("offset", "fields", "readers"),
+    [
+        (4, {}, (TracedReader("tail.py", "", "skipped", skip_reason="No group"),)),
+        (5, {}, ()),
+        (4, {"transaction": "aborted"}, ()),
+    ],
+)
+def test_a_reader_without_a_group_is_listed_where_it_skipped(brokers: Brokers, offset: int, fields: dict[str, Any], readers: Any) -> None:
+    facts: dict[str, Any] = dict.fromkeys(("text", "advice", "setting", "library", "subject", "group"), "")
+    facts |= {"kind": "restart-skips-records", "title": "No group", "severity": "hint", "client_id": "app", "request_ids": (), "deed": None}
+    facts |= {"application": "tail.py", "topic": "orders", "first_ms": 0, "last_ms": 0, "is_over": True}
+    finding = Finding(**facts, skipped=SkippedRecords("id", 3, (SkippedRange(0, 2, 5),), 0))
+    assert traced(brokers, offset, levels={FindingsKey(): FindingsLevel(findings=(finding,))}, **fields).readers == readers
+
+
 def test_only_a_late_commit_gives_its_delay(snapshot: SnapshotAssertion) -> None:
     record = TracedRecord("orders", 0, 0, written_ms=0)
     assert [f"{reader_words(record, TracedReader('app', 'g', 'committed', 2, at_ms, 1)):s}" for at_ms in (5_100, 73_002)] == snapshot
