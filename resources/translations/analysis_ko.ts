@@ -353,6 +353,10 @@
       <translation>노드가 다운된 뒤로 연결이 없습니다.</translation>
     </message>
     <message>
+      <source>It may be waiting for that partition, or may have nothing to do.</source>
+      <translation>해당 파티션을 기다리는 중이거나 할 일이 없는 상태일 수 있습니다.</translation>
+    </message>
+    <message>
       <source>Records arrive in {topic} faster than it processes them, and its lag has grown to {lag:,}.</source>
       <translation>{topic}에 레코드가 처리 속도보다 빠르게 도착해 랙이 {lag:,}까지 늘었습니다.</translation>
     </message>

@@ -10,7 +10,7 @@ from itertools import count
 from typing import Final
 
 from kafkalab.analysis.applications.pauses import Pauses
-from kafkalab.analysis.applications.state import Application, entry
+from kafkalab.analysis.applications.state import Application, Instance, entry
 from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
 from kafkalab.engine.protocol.apis import ApiRole, apis_with
@@ -126,6 +126,16 @@ class Faults:
                 for partition in sorted(writing.by_partition):
                     if self.is_offline(topic, partition):
                         yield TopicPartition(topic, partition)
+
+    def offline_partitions(self, instance: Instance) -> Iterator[TopicPartition]:
+        """Yield the partitions without a running leader that an instance has ever used or, if it has used none, has looked up."""
+        used = {TopicPartition(topic, partition) for topic, writing in instance.writings.items() for partition in writing.by_partition}
+        used.update(TopicPartition(place.topic, place.partition) for place in instance.stretches)
+        if not used and not instance.has_administered:
+            for topic in instance.requested_topics:
+                if (level := self._view.get(lv.TopicKey(topic))) is not None:
+                    used.update(TopicPartition(topic, partition) for partition in range(level.partitions))
+        return (each for each in sorted(used) if self.is_offline(*each))
 
     def is_offline(self, topic: str, partition: int) -> bool:
         """Whether a partition has no leader, or its leader is down."""

@@ -27,7 +27,8 @@ def judge(application: Application, groups: Mapping[str, GroupLevel], faults: Fa
     if any(each.status == "waiting" for each in problems):
         # While it is held up, its speed says nothing about it.
         problems = [each for each in problems if each.status != "falling-behind"]
-    verdict = min(problems, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=None) or _ok(application)
+    verdict = min(problems, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=None)
+    verdict = verdict or _possible_outage(application, faults) or _ok(application)
     if faults.is_overloaded and verdict.status != "failing" and not (verdict.status == "stuck" and verdict.is_certain):
         verdict = _doubted(
             verdict, translatable("KafkaLab is short of CPU time, so it cannot tell a slow application from a slow machine.")
@@ -54,14 +55,25 @@ def _problems(application: Application, groups: Mapping[str, GroupLevel], faults
             yield _doubted(Verdict("stuck", describe_gap(consumer)), doubt)
     if faults.down and _is_cut_off(application, faults):
         yield Verdict("waiting", translatable("It has had no connection since a node went down."))
-    if not application.is_running:
-        return
-    # A member that is joining for the first time has no partitions yet, so it is not among the consumers.
-    for group in application.assignments:
-        if groups[group].state in REBALANCING:
-            yield Verdict("waiting", rebalance_reason(group))
+    if application.is_running:
+        # A member that is joining for the first time has no partitions yet, so it is not among the consumers.
+        for group in application.assignments:
+            if groups[group].state in REBALANCING:
+                yield Verdict("waiting", rebalance_reason(group))
+    # A producer whose only broker is down cannot connect, so it need not count as running.
     for topic, partition in faults.offline_outputs(application):
         yield Verdict("waiting", offline_reason(topic, partition))
+
+
+def _possible_outage(application: Application, faults: Faults) -> Verdict | None:
+    """Return the verdict on an application that has used a partition which is now offline. Its attempts would reach no broker."""
+    if not faults.down or (application.is_running and application.consumers):
+        return None
+    for instance in application.instances:
+        if instance.is_alive and (offline := next(faults.offline_partitions(instance), None)) is not None:
+            doubt = translatable("It may be waiting for that partition, or may have nothing to do.")
+            return _doubted(Verdict("waiting", offline_reason(*offline)), doubt)
+    return None
 
 
 def _is_held_at_end(consumer: Consumer, faults: Faults, now_ms: float) -> bool:
