@@ -22,6 +22,8 @@ State = Literal["failing", "stuck", "stopped", "waiting", "falling-behind", "unp
 - ``gone``: it was a service, and nothing shows that it was meant to end.
 """
 EXITS: Final[tuple[State, ...]] = ("crashed", "turned-away", "vanished", "gone")
+EXPIRED_ON_ARRIVAL: Final = "expired-on-arrival"
+"""The kind of finding that also explains an empty list of records."""
 
 
 class Explains(NamedTuple):
@@ -137,6 +139,7 @@ EXPLANATIONS: Final[Mapping[str, Explains]] = {
     "restart-skips-records": Explains(symptoms=("began-at-end", "unread-records")),
     "timed-out-while-paused": Explains(symptoms=_EVICTION),
     # Other findings about producers
+    EXPIRED_ON_ARRIVAL: Explains(joins="timestamps-in-seconds"),
     "failed-in-client": Explains(symptoms=("never-sent", "stopped-writing"), is_provoked=True),
     "fenced-by-twin": Explains(symptoms=_FENCING),
     "keys-ignored": Explains(symptoms=("key-in-two-partitions",)),

@@ -2318,6 +2318,18 @@
       <source>{client} wrote a record to {topic} with the timestamp {timestamp}, which Kafka interprets as {read}. The timestamp is probably in seconds and was meant to be {meant}.</source>
       <translation>{client} 클라이언트가 {topic} 토픽에 쓴 타임스탬프 {timestamp}을(를) Kafka는 {read} 날짜로 읽습니다. 초 단위로 {meant} 날짜를 뜻한 것으로 보입니다.</translation>
     </message>
+    <message>
+      <source>Records expired on arrival</source>
+      <translation>도착 시점에 이미 만료된 레코드</translation>
+    </message>
+    <message>
+      <source>Retention counts from a record's timestamp. Write current timestamps, increase the topic's retention.ms, or set its message.timestamp.type to LogAppendTime.</source>
+      <translation>보존 기간은 레코드의 타임스탬프부터 계산됩니다. 현재 타임스탬프로 쓰거나, 토픽의 retention.ms를 늘리거나, message.timestamp.type을 LogAppendTime으로 설정하세요.</translation>
+    </message>
+    <message>
+      <source>Retention deleted records from {topic} {span} after {client} wrote them. Their timestamps, such as {date}, were already older than retention.ms ({retention_ms}) when they arrived.</source>
+      <translation>{client}이(가) {topic}에 쓴 레코드를 보존 정책이 {span} 만에 삭제했습니다. 타임스탬프(예: {date})가 도착 시점에 이미 retention.ms({retention_ms})보다 오래된 상태였습니다.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/analysis/findings/diagnoses/rejected.py</name>

@@ -1489,6 +1489,23 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/records/deletions.py</name>
+    <message numerus="yes">
+      <source>All records have been deleted ({n} offsets).</source>
+      <translation>
+        <numerusform>모든 레코드가 삭제되었습니다(오프셋 {n}개).</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Retention deleted the last segment at {time}, because of {config}.</source>
+      <translation>{config} 설정에 따라 {time}에 보존 정책이 마지막 세그먼트를 삭제했습니다.</translation>
+    </message>
+    <message>
+      <source>The records' timestamps were already older than retention.ms when they arrived.</source>
+      <translation>레코드의 타임스탬프가 도착 시점에 이미 retention.ms보다 오래된 상태였습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/records/detail.py</name>
     <message>
       <source>key</source>

@@ -5,18 +5,23 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import Final
+from typing import Final, NamedTuple
 
+from kafkalab.analysis.applications.wording import format_duration
+from kafkalab.analysis.explanations import EXPIRED_ON_ARRIVAL
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.keys import KEY_BYTES_TOLD_MAX, shown_key
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.requests.partitions import PartitionFacts
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.log.partition.retention import Cause
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.events import Event, PartitionsAdded, TopicDeleted
-from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.events import Event, PartitionsAdded, SegmentsDeleted, TopicDeleted
+from kafkalab.engine.telemetry.findings import Finding, RequestId
+from kafkalab.engine.telemetry.levels import PartitionKey, SegmentsKey
 
 
 @dataclass(slots=True)
@@ -164,8 +169,106 @@ class TimestampsInSeconds(ClientDiagnosis):
                 return
 
 
+class _OldWrite(NamedTuple):
+    client: Client
+    request: RequestId
+    offset: int
+    timestamp_ms: int
+    at_ms: float
+
+    @property
+    def age_ms(self) -> float:
+        """How old its newest record was on arrival."""
+        return self.at_ms - self.timestamp_ms
+
+
+class ExpiredOnArrival(ClientDiagnosis):
+    """Detects records that retention has deleted early, because their timestamps were older than ``retention.ms`` when they arrived.
+
+    This is a hint, because a correct program that reprocesses old events writes such records too.
+    """
+
+    kind = EXPIRED_ON_ARRIVAL
+    lesson = "retention"
+    title = translatable("Records expired on arrival")
+    advice = translatable(
+        "Retention counts from a record's timestamp. Write current timestamps, increase the topic's retention.ms, or set its "
+        "message.timestamp.type to LogAppendTime."
+    )
+    severity = "hint"
+    apis = (ApiKey.PRODUCE,)
+    events = (SegmentsDeleted, TopicDeleted)
+
+    def __init__(self, cluster: ClusterMirror) -> None:
+        super().__init__(cluster)
+        self._writes: Recent[tuple[str, int], _OldWrite] = Recent()
+        """The first such write that is still in each partition."""
+
+    def still_holds(self, finding: Finding) -> bool:
+        """The finding stays active for as long as the topic is empty."""
+        level = self.cluster.topics.get(finding.topic)
+        replicas = [self.cluster.leader_replica(finding.topic, partition) for partition in range(0 if level is None else level.partitions)]
+        known = [replica for replica in replicas if replica is not None]
+        return any(each.log_start_offset for each in known) and all(each.log_start_offset >= each.log_end_offset for each in known)
+
+    def on_request(self, seen: Seen) -> None:
+        for part in seen.partitions:
+            retention_ms = self._retention_ms(seen.row.connection.node_id, part.topic, part.partition)
+            if part.error_code or not part.batches or retention_ms is None:
+                continue
+            known = self._writes.get((part.topic, part.partition))
+            if known is not None and known.age_ms > retention_ms:
+                continue
+            timestamp_ms = max(batch.header.max_timestamp for batch in part.batches)
+            if 0 <= timestamp_ms < seen.at_ms - retention_ms:
+                self._writes[part.topic, part.partition] = _OldWrite(seen.client, seen.id, self._offset_of(part), timestamp_ms, seen.at_ms)
+
+    def on_event(self, event: Event) -> None:
+        assert isinstance(event, SegmentsDeleted | TopicDeleted)
+        if isinstance(event, TopicDeleted):
+            for key in [key for key in self._writes if key[0] == event.topic]:
+                del self._writes[key]
+            return
+        write = self._writes.get((event.topic, event.partition))
+        if write is None or write.offset >= event.log_start_offset or self._is_follower(event):
+            return
+        del self._writes[event.topic, event.partition]
+        retention_ms = self._retention_ms(event.node_id, event.topic, event.partition)
+        kept_ms = event.at_ms - write.at_ms
+        # Newer records in the same segment, or LogAppendTime, can keep an old record for the full time.
+        if event.cause != Cause.AGE or retention_ms is None or not kept_ms < retention_ms < write.age_ms:
+            return
+        text = translatable(
+            "Retention deleted records from {topic} {span} after {client} wrote them. Their timestamps, such as {date}, were already "
+            "older than retention.ms ({retention_ms}) when they arrived."
+        ).format(
+            topic=event.topic,
+            span=format_duration(kept_ms, is_growing=False),
+            client=write.client,
+            date=datetime.fromtimestamp(write.timestamp_ms / 1000, UTC).strftime("%Y-%m-%d %H:%M:%S UTC"),
+            retention_ms=retention_ms,
+        )
+        self.report(write.client, text, subject=event.topic, topic=event.topic, proof=[write.request])
+
+    def _retention_ms(self, node_id: int, topic: str, partition: int) -> int | None:
+        """Return None if records never expire. A replica that has not been reported yet counts as 0, so that its writes are kept."""
+        level = self.cluster.view.get(SegmentsKey(node_id, topic, partition))
+        if level is None:
+            return 0
+        return level.retention.retention_ms if level.retention.deletes and level.retention.retention_ms >= 0 else None
+
+    def _offset_of(self, part: PartitionFacts) -> int:
+        """With ``acks=0``, no response gives the offset, so use the last one in the log."""
+        replica = self.cluster.leader_replica(part.topic, part.partition)
+        return part.offset if part.offset >= 0 or replica is None else replica.log_end_offset - 1
+
+    def _is_follower(self, event: SegmentsDeleted) -> bool:
+        state = self.cluster.view.get(PartitionKey(event.topic, event.partition))
+        return state is not None and state.leader != event.node_id
+
+
 def _day(epoch_s: float) -> str:
     return datetime.fromtimestamp(epoch_s, UTC).date().isoformat()
 
 
-DIAGNOSES: Final = (HotPartition, TimestampsInSeconds)
+DIAGNOSES: Final = (HotPartition, TimestampsInSeconds, ExpiredOnArrival)

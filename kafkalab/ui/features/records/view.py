@@ -21,6 +21,7 @@ from kafkalab.ui.bridge.recorded_logs import SeenBatch, recorded_partitions, see
 from kafkalab.ui.bridge.request_feed import read_rows
 from kafkalab.ui.features.records import wording
 from kafkalab.ui.features.records.completion import FieldCompleter
+from kafkalab.ui.features.records.deletions import why_deleted
 from kafkalab.ui.features.records.error_bar import ErrorBar
 from kafkalab.ui.features.records.model import ALL_ROWS, OFFSET, TIME, RecordsModel
 from kafkalab.ui.features.records.query_bar import QueryBar
@@ -42,7 +43,7 @@ PROGRESS_STEPS: Final = 1000
 class RecordsView(StageView):
     """The record browser, used for both a topic's Records tab and the cluster's metadata log tab."""
 
-    PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS)
+    PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS, Part.FINDINGS)
     export_action = "records.export"
 
     def __init__(self, context: WindowContext, *, is_metadata_log: bool = False) -> None:
@@ -266,10 +267,17 @@ class RecordsView(StageView):
         if self.records.is_busy or None in self._seen.values():
             return tr("Searching…") if self.bar.search.text() else tr("Reading…")
         if query is not None:
-            return wording.why_empty(query, self.records.status)
+            return wording.why_empty(query, self.records.status, self._why_deleted())
         if self.bar.topic and self.bar.topic not in self._context.cluster.topics:
             return tr("The topic {topic} does not exist, or was deleted.").format(topic=self.bar.topic)
         return tr("Records appear here. Create a topic, or start the demo traffic.")
+
+    def _why_deleted(self) -> str:
+        cluster = self._context.cluster
+        if (topic := cluster.topics.get(self.bar.topic)) is None:
+            return ""
+        partitions = [partition for partition in topic.partitions.values() if self.bar.partition in (None, partition.partition)]
+        return why_deleted(partitions, () if self._context.hides_diagnoses else cluster.findings, cluster.now_ms)
 
     # --- Qt ------------------------------------------------------------------------------------
 

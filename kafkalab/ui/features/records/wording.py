@@ -133,10 +133,15 @@ def warning(query: RecordQuery, status: Status) -> str:
     return ""
 
 
-def why_empty(query: RecordQuery, status: Status) -> str:
-    """Return the message to show when reading has finished and the table is empty."""
+def why_empty(query: RecordQuery, status: Status, deletion: str = "") -> str:
+    """Return the message to show when reading has finished and the table is empty.
+
+    :param deletion: what has become of the records, if all of them were deleted.
+    """
     if status.error or (status.problems and not status.total):
         return ""
+    if deletion:
+        return deletion
     if status.has_more:
         return tr("The search was stopped before any records were found.")
     if query.is_latest and (status.total or status.latest.undecided) and status.passed >= status.total:
