@@ -247,6 +247,10 @@
       <translation>방금 전까지 일시 정지 상태였으므로 아직 복구 중일 수 있습니다.</translation>
     </message>
     <message>
+      <source>It is at a breakpoint.</source>
+      <translation>중단점에 멈춰 있습니다.</translation>
+    </message>
+    <message>
       <source>It has stopped sending requests.</source>
       <translation>요청을 더 이상 보내지 않습니다.</translation>
     </message>

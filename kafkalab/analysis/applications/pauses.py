@@ -75,6 +75,8 @@ class Pauses:
         for process in self._of(application):
             if process.is_suspended:
                 yield Verdict("waiting", SUSPENDED)
+            elif process.is_at_breakpoint:
+                yield Verdict("waiting", translatable("It is at a breakpoint."))
             elif process.is_paused:
                 reason = joined((translatable("It has stopped sending requests."), MAY_BE_AT_BREAKPOINT), " ")
                 yield Verdict("waiting", reason, is_certain=False)

@@ -29,10 +29,12 @@ class ClientProcessLevel(ByFields):
     is_suspended: bool = False
     has_debugger: bool = False
     is_paused: bool = False
-    """Whether it is suspended, or has a debugger and went silent while it was in a group or a transaction."""
+    """Whether it is suspended or at a breakpoint, or has a debugger and went silent while it was in a group or a transaction."""
     is_held: bool = False
     """Whether it is paused, and the brokers keep its sessions and transactions from timing out."""
     producer_ids: tuple[int, ...] = ()
+    is_at_breakpoint: bool = False
+    """Whether the process itself has said so."""
 
 
 class BreakpointWaitKey(NamedTuple):

@@ -130,7 +130,7 @@ class PausedProcesses:
         silent_s = now_s - process.heard_s
         is_silent = silent_s >= PAUSED_AFTER_S and not any(connection.in_flight for connection in connections)
         may_be_at_breakpoint = reading.has_debugger and (process.is_paused or (is_silent and self._has_timeouts(process)))
-        process.is_paused = reading.is_suspended or may_be_at_breakpoint
+        process.is_paused = reading.is_suspended or reading.is_at_breakpoint or may_be_at_breakpoint
         if process.is_paused:
             process.paused_s = now_s
         return process.is_in_grace(now_s) or silent_s >= HELD_AFTER_S
@@ -162,4 +162,5 @@ class PausedProcesses:
             is_paused=process.is_paused,
             is_held=is_waiting and process.is_paused and self._has_timeouts(process),
             producer_ids=tuple(sorted(process.producer_ids)),
+            is_at_breakpoint=reading.is_at_breakpoint,
         )

@@ -17,6 +17,7 @@ from kafkalab.analysis.stacks.threads import ThreadSample
 from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
 from kafkalab.lab.runs.sources import Sources
 from kafkalab.runner.python_hook.injected._kafkalab_hook import ADDRESS_VARIABLE
+from kafkalab.runner.python_hook.injected._kafkalab_hook.breakpoints import DIRECTORY_VARIABLE
 from kafkalab.runner.python_hook.server import HookServer
 from kafkalab.runner.python_hook.sightings import Sightings
 from kafkalab.runner.python_hook.statements import Statements
@@ -44,7 +45,7 @@ class PythonHook:
     def environment(self, inherited: Mapping[str, str]) -> dict[str, str]:
         """Return the variables to add to the program's environment."""
         paths = filter(None, (str(self.copy), inherited.get("PYTHONPATH")))
-        return {"PYTHONPATH": os.pathsep.join(paths), ADDRESS_VARIABLE: self._server.address}
+        return {"PYTHONPATH": os.pathsep.join(paths), ADDRESS_VARIABLE: self._server.address, DIRECTORY_VARIABLE: str(self.copy)}
 
     def sample(self, pid: int) -> StackSample | None:
         """Return where a process's consumer is waiting, or None if it polls or that is unclear. This takes about a second."""

@@ -1,11 +1,12 @@
 """Asks the operating system whether a process is suspended, and whether a debugger is attached to it.
 
 The system shows a pause only for a signal or a native debugger. Python's, Java's and Node's debuggers work inside the process, so only
-their presence can be seen.
+their presence can be seen. The exception is pdb in a process with KafkaLab's Python hook, which leaves a mark during each pause.
 """
 
 from __future__ import annotations
 
+import os
 import re
 import sys
 import time
@@ -24,6 +25,8 @@ DEBUGGER_CHECK_S: Final = 1.0
 """How often to look for a debugger that can attach and detach."""
 INSPECTOR_PORT: Final = 9229
 """The port on which Node.js waits for a debugger by default."""
+MARKS_VARIABLE: Final = "KAFKALAB_BREAKPOINTS_DIR"
+"""Names the directory in which the Python hook keeps an entry with a process's id while that process is at a breakpoint."""
 
 _JDWP: Final = re.compile(r"(?:-agentlib:jdwp=|-Xrunjdwp:)(.*)")
 _INSPECT: Final = re.compile(r"--inspect(?:-brk|-wait|-port)?(?:=(.*))?")
@@ -82,6 +85,8 @@ def _port_in(address: str) -> int | None:
 class ProcessReading(NamedTuple):
     is_suspended: bool = False
     has_debugger: bool = False
+    is_at_breakpoint: bool = False
+    """False also if that is unknown."""
 
 
 class ProcessProbe:
@@ -92,6 +97,7 @@ class ProcessProbe:
         self._process: psutil.Process | None = None
         self._setup = DebugSetup()
         self._has_debugger = False
+        self._mark = ""
         self._next_check_s = 0.0
 
     def read(self, *, is_quiet: bool) -> ProcessReading | None:
@@ -111,13 +117,17 @@ class ProcessProbe:
             return None
         except (psutil.Error, OSError):
             return ProcessReading()
-        return ProcessReading(status in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP), self._has_debugger)
+        is_at_breakpoint = bool(self._mark) and os.path.lexists(self._mark)
+        is_suspended = status in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP)
+        return ProcessReading(is_suspended, self._has_debugger or is_at_breakpoint, is_at_breakpoint)
 
     def _open(self) -> psutil.Process:
         process = self._process = psutil.Process(self._pid)
         environment: Mapping[str, str] = {}
         with suppress(psutil.AccessDenied):
             environment = process.environ()
+        if directory := environment.get(MARKS_VARIABLE):
+            self._mark = str(Path(directory, str(self._pid)))
         self._setup = debug_setup(process.cmdline(), environment, process.cwd())
         return process
 

@@ -189,3 +189,12 @@ def test_a_process_is_forgotten_when_it_disconnects(member):
     member.stay(DEBUGGED, 1)
     member.report({CONNECTION: None})
     assert member.level is None
+
+
+def test_a_process_that_reports_its_breakpoint_is_held_although_it_sends_heartbeats():
+    process = Process()
+    process.begin_transaction()
+    process.reading = ProcessReading(has_debugger=True, is_at_breakpoint=True)
+    process.request()
+    assert process.level.is_held
+    assert process.held.producer_ids == {7}

@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import sys
 
-from . import failures, forking
+from . import breakpoints, failures, forking
 from .link import Link
 
 ADDRESS_VARIABLE = "KAFKALAB_PYTHON_HOOK"
@@ -17,7 +17,7 @@ ADDRESS_VARIABLE = "KAFKALAB_PYTHON_HOOK"
 
 def install() -> None:
     """Connect to KafkaLab, and start watching for exceptions. Does nothing if KafkaLab has gone."""
-    link = Link(os.environ[ADDRESS_VARIABLE])
+    link = Link(os.environ[ADDRESS_VARIABLE], os.environ.get(breakpoints.DIRECTORY_VARIABLE, ""))
     if not link.open():
         return
     failures.watch(link)

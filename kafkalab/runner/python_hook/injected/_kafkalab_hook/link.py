@@ -8,14 +8,16 @@ import sys
 import time
 
 # The low-level modules, and names that are bound now, are not affected by gevent's and eventlet's patches.
-from _socket import AF_INET, IPPROTO_TCP, SOCK_STREAM, SOL_SOCKET, TCP_NODELAY, socket
+from _socket import AF_INET, IPPROTO_TCP, MSG_PEEK, SOCK_STREAM, SOL_SOCKET, TCP_NODELAY, socket
 from _thread import allocate_lock, start_new_thread
 from json import dumps
 
+from .breakpoints import BreakpointMark
 from .stacks import sample_stacks
 
 HANDSHAKE_TIMEOUT_S = 2.0
 LOCK_TIMEOUT_S = 0.1
+BREAKPOINT_CHECK_S = 0.5
 _MACOS_SO_NOSIGPIPE = 0x1022
 _SEND_FLAGS = 0 if sys.platform == "darwin" else getattr(_socket, "MSG_NOSIGNAL", 0)
 """A program may have restored the default action of SIGPIPE, which would end it when KafkaLab has gone."""
@@ -48,6 +50,16 @@ class Connection:
     def send_all(self, data: bytes) -> None:
         self._checked().sendall(data, _SEND_FLAGS)
 
+    def has_news(self, timeout_s: float) -> bool:
+        """Wait for a request or the end of the connection. It only peeks, because the descriptor may become the program's meanwhile."""
+        self._checked().settimeout(timeout_s)
+        try:
+            self._socket.recv(1, MSG_PEEK)
+        except _socket.timeout:
+            return False
+        self._checked().setblocking(True)
+        return True
+
     def wait_for_request(self) -> bool:
         """Wait for any byte. Return False if KafkaLab has closed the connection."""
         return bool(self._checked().recv(1))
@@ -68,8 +80,9 @@ class Connection:
 class Link:
     """Sends reports without blocking, and takes samples on request in a thread that ``threading`` does not list."""
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, breakpoints_directory: str) -> None:
         self._address = address
+        self._breakpoints_directory = breakpoints_directory
         self._started_s = time.time()
         self._reports: Connection | None = None
         self._samples: Connection | None = None
@@ -112,8 +125,14 @@ class Link:
             self._sending.release()
 
     def serve_samples(self, connection: Connection) -> None:
+        mark = BreakpointMark(self._breakpoints_directory)
         try:
-            while connection.wait_for_request():
+            while True:
+                mark.update()
+                if not connection.has_news(BREAKPOINT_CHECK_S):
+                    continue
+                if not connection.wait_for_request():
+                    break
                 connection.send_all(_line(sample_stacks()))
         except Exception:
             pass  # Python would print it.
