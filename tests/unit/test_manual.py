@@ -39,7 +39,7 @@ PAGE_OF = {
     "data-directories.md": ("dump-log", "format", "random-uuid", "serve"),
     "run-your-application.md": ("run",),
     "exceptions-and-stack-samples.md": ("run",),
-    "work-with-a-debugger.md": ("serve",),
+    "work-with-a-debugger.md": ("serve", "run"),
     "fast-mode.md": ("exec", "simulate"),
     "simulator.md": ("simulate",),
     "test-in-ci.md": ("exec", "serve", "ctl"),
