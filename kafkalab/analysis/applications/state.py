@@ -191,6 +191,8 @@ class Instance:
     """Whether the process is known to have exited. Even if this is False, the instance is treated as stopped once all its connections are
     closed.
     """
+    has_disconnected: bool = False
+    """Whether it has closed its last connection itself."""
     exit_status: int | None = None
     run_id: str = ""
     log_run_ids: tuple[str, ...] = ()

@@ -60,14 +60,19 @@ def _problems(application: Application, groups: Mapping[str, GroupLevel], faults
         for group in application.assignments:
             if groups[group].state in REBALANCING:
                 yield Verdict("waiting", rebalance_reason(group))
-    # A producer whose only broker is down cannot connect, so it need not count as running.
-    for topic, partition in faults.offline_outputs(application):
-        yield Verdict("waiting", offline_reason(topic, partition))
+    if application.is_running or _has_lost_connections(application):
+        for topic, partition in faults.offline_outputs(application):
+            yield Verdict("waiting", offline_reason(topic, partition))
+
+
+def _has_lost_connections(application: Application) -> bool:
+    """Whether a process no longer counts as running only because it could not reconnect, as when its only broker is down."""
+    return not application.is_running and any(each.is_alive and not each.has_disconnected for each in application.instances)
 
 
 def _possible_outage(application: Application, faults: Faults) -> Verdict | None:
     """Return the verdict on an application that has used a partition which is now offline. Its attempts would reach no broker."""
-    if not faults.down or (application.is_running and application.consumers):
+    if not faults.down or (application.consumers and not _has_lost_connections(application)):
         return None
     for instance in application.instances:
         if instance.is_alive and (offline := next(faults.offline_partitions(instance), None)) is not None:

@@ -150,6 +150,7 @@ class ApplicationTracker:
         if is_open:
             instance.connections.add(sample.connection)
             instance.ended_ms = None
+            instance.has_disconnected = False
         self._known.follow_lookup(sample.connection, instance, is_open=is_open)
         if row.api_key == CLOSED:
             _disconnect(client, sample)
@@ -298,5 +299,6 @@ def _disconnect(client: TrackedClient, sample: Sample) -> None:
             session.disconnect(sample.connection, sample.at_ms)
         else:
             session.connections.discard(sample.connection)
-    if is_by_client and not instance.connections:
+    instance.has_disconnected = is_by_client and not instance.connections
+    if instance.has_disconnected:
         end(instance, has_exited=instance.has_exited)

@@ -2,9 +2,11 @@
 
 import pytest
 
+from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.ring import Delivery
 from tests.unit.analysis.requests.rows import row_of
 
 
@@ -35,6 +37,17 @@ def test_a_producer_that_seldom_writes_may_be_waiting(world, snapshot):
     assert world.run(100) == ["waiting"]
     assert not world.summary.is_certain
     assert f"{world.summary.status_reason}" == snapshot
+
+
+def test_a_producer_that_had_closed_its_connections_may_have_finished(world):
+    world.run(5, world.produce)
+    look_up_topic(world)
+    closing = row_of((ApiKey.METADATA, 4, {"topics": []}), delivery=Delivery.LOST)
+    closing.api_key = CLOSED
+    world.send(closing)
+    world.event(ev.NodeKilled, node_id=1, cause="")
+    assert world.run(100) == ["waiting"]
+    assert not world.summary.is_certain
 
 
 def test_a_producer_that_starts_during_the_outage_may_be_waiting(world):
