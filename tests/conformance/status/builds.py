@@ -83,6 +83,10 @@ TOOLCHAINS: Final[Mapping[str, Toolchain]] = {
     "lag-monitor": PYTHON,
     "proxied-billing": PYTHON,
     "proxied-shipping": PYTHON,
+    "crashing-python": PYTHON,
+    "crashing-kafkajs": NODE,
+    "crashing-kafka-go": GO,
+    "crashing-spring": MAVEN,
 }
 SHARED_SOURCES: Final = {"proxied-billing": "confluent-kafka", "proxied-shipping": "confluent-kafka"}
 
