@@ -260,7 +260,7 @@ def _explanations(state: State, findings: Iterable[Finding]) -> list[Finding]:
     kinds = CAUSES[state]
     found = [finding for finding in findings if finding.kind in kinds and (finding.exception is None or finding.exception.may_be_cause)]
     if state == "unproven":
-        found = [finding for finding in found if finding.offset >= 0 or _is_serious(finding)]
+        found = [finding for finding in found if finding.is_about_record or _is_serious(finding)]
     warned_ms = min((finding.first_ms for finding in found if finding.is_warning), default=math.inf)
     found = [finding for finding in found if not explains(finding.kind).is_provoked or finding.first_ms <= warned_ms]
     return sorted(found, key=lambda finding: (not _is_serious(finding), kinds.index(finding.kind)))
@@ -277,7 +277,7 @@ def _cause_of(finding: Finding) -> str:
 def _state_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> State | None:
     if summary.status == "ok":
         # A consumer that has never committed has no lag, although its handler may be blocked at a record.
-        may_be_blocked = not summary.is_certain and any(finding.offset >= 0 for finding in _explanations("unproven", findings))
+        may_be_blocked = not summary.is_certain and any(finding.is_about_record for finding in _explanations("unproven", findings))
         return "unproven" if is_unproven(summary) or may_be_blocked or _is_held_without_group(summary) else None
     if summary.status == "waiting":
         return "waiting" if _explanations("waiting", findings) else None

@@ -26,6 +26,7 @@ from kafkalab.cli.exec import (
 )
 
 if TYPE_CHECKING:
+    from kafkalab.analysis.output.repeats import RepeatedLine
     from kafkalab.engine.telemetry.applications import ApplicationSummary
     from kafkalab.runner.remote import RemoteCluster
 
@@ -116,7 +117,7 @@ def _run_command(
     if outcome.has_stopped_leftovers and not is_quiet:
         _say(LEFTOVERS_NOTICE)
     if outcome.run_id and not is_quiet:
-        _print_summary(cluster, outcome.run_id, started_ms=started_ms)
+        _print_summary(cluster, outcome.run_id, started_ms=started_ms, repeated=outcome.repeating_warning)
     exit_with(outcome.status, foreground.end_requests)
 
 
@@ -130,13 +131,13 @@ def _follow_log(lab: str | None, path: str, app: str, *, is_quiet: bool) -> None
         _print_summary(cluster, run_id, started_ms=None)
 
 
-def _print_summary(cluster: RemoteCluster, run_id: str, *, started_ms: float | None) -> None:
+def _print_summary(cluster: RemoteCluster, run_id: str, *, started_ms: float | None, repeated: RepeatedLine | None = None) -> None:
     """Print the summaries of a run's applications. A failure does not change the exit status.
 
     :param started_ms: when the command was first started. None for a log file, whose application may still be running.
     """
     from kafkalab.lab.errors import HostError
-    from kafkalab.testing.report import application_lines, has_connected
+    from kafkalab.testing.report import application_lines, for_terminal, has_connected, repeat_lines
 
     deadline = time.monotonic() + (0 if started_ms is None else DISCONNECT_WAIT_S)
     try:
@@ -150,7 +151,8 @@ def _print_summary(cluster: RemoteCluster, run_id: str, *, started_ms: float | N
     except HostError as e:
         _say(f"no summary: {e}")
         return
-    lines = application_lines(own, [finding for summary in own for finding in summary.findings])
+    findings = [finding for summary in own for finding in summary.findings]
+    lines = for_terminal([*application_lines(own, findings), *repeat_lines(repeated)])
     if started_ms is not None and not has_connected(own):
         _say("\n".join([why_none_connected(applications, started_ms), *lines]))
     elif lines:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping
 from contextlib import closing
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.engine.common.texts import joined
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.lab.processes.cleanup import Cleanup
@@ -32,6 +33,7 @@ class Outcome(NamedTuple):
     """Empty if the cluster has stopped, or has never replied."""
     status: int
     has_stopped_leftovers: bool = False
+    repeating_warning: RepeatedLine | None = None
 
 
 class ForegroundRun(RunListener):
@@ -79,7 +81,7 @@ class ForegroundRun(RunListener):
             self._done.get()
         status = runner.poll()
         run_id = "" if self._is_cluster_gone else runner.run_id
-        return Outcome(run_id, EXIT_CANNOT_RUN if status is None else status, runner.has_stopped_leftovers)
+        return Outcome(run_id, EXIT_CANNOT_RUN if status is None else status, runner.has_stopped_leftovers, runner.repeating_warning)
 
     def on_start(self, run: Run) -> None:
         self._is_running = True

@@ -13,6 +13,7 @@ from typing import Final
 from kafkalab.analysis.output.exceptions import ExceptionReader, Found
 from kafkalab.analysis.output.final_errors import LINES_MAX, final_error
 from kafkalab.analysis.output.notices import notice_in
+from kafkalab.analysis.output.repeats import RepeatedLine, repeating_warning
 from kafkalab.engine.telemetry.runs import OutputLine, Stream
 from kafkalab.lab.runs.reports import ReportedException
 from kafkalab.runner.buffer import OutputBuffer
@@ -35,7 +36,7 @@ class _StreamReader:
     def __init__(self, stream: Stream, on_append: Callable[[], None]) -> None:
         self.buffer: Final = OutputBuffer(BUFFER_BYTES, on_append)
         self._splitter = LineSplitter(stream)
-        self._exceptions = ExceptionReader()
+        self.exceptions = ExceptionReader()
         self._active_s: float | None = None
 
     @property
@@ -55,9 +56,9 @@ class _StreamReader:
             lines += self._splitter.flush()
         found: list[Found] = []
         for line in lines:
-            found += self._exceptions.feed(line)
+            found += self.exceptions.feed(line)
         if is_silent:
-            found += self._exceptions.flush()
+            found += self.exceptions.flush()
         return lines, found
 
 
@@ -80,6 +81,16 @@ class OutputReading:
         self._closing.set()
         self._has_work.set()
         self._thread.join()
+
+    @property
+    def interruption(self) -> Found | None:
+        """The latest traceback of Ctrl+C."""
+        found = filter(None, (reader.exceptions.interruption for reader in self._readers.values()))
+        return max(found, key=attrgetter("at_ms"), default=None)
+
+    def repeating_warning(self, ended_ms: float) -> RepeatedLine | None:
+        """Call this after :meth:`close`."""
+        return repeating_warning(self._last_lines, ended_ms)
 
     def report_final_error(self, ended_ms: float) -> None:
         """Pass on the error of a program that has failed without a stack trace. Call this after :meth:`close`."""

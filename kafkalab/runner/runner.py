@@ -9,9 +9,10 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, Run, RunOrigin
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.processes.cleanup import Cleanup
@@ -92,6 +93,8 @@ class Runner:
         self._waiter: threading.Thread | None = None
         self._will_restart = False
         self._is_closed = False
+        self.repeating_warning: RepeatedLine | None = None
+        """What the program was still logging when it last ended."""
         self.run = Run(
             id=options.run_id or id_of(options.origin, options.command, options.directory),
             name=name_of(options.command, options.directory),
@@ -239,6 +242,8 @@ class Runner:
         status = program.wait()
         ended_ms = wall_ms()
         reading.close()
+        self.repeating_warning = reading.repeating_warning(ended_ms)
+        self._report_interruption(program, reading)
         # Under exec, the command is often a test suite, whose last lines are no error of an application.
         if self._options.can_restart and self.run.state == "running" and status not in (0, *ENDED_FROM_OUTSIDE):
             reading.report_final_error(ended_ms)
@@ -248,6 +253,13 @@ class Runner:
                 replace(self.run, state="stopped" if was_stopped else "exited", pids=program.pids, ended_ms=ended_ms, exit_status=status)
             )
             self._listener.on_end(self.run, will_restart=was_stopped and self._will_restart)
+
+    def _report_interruption(self, program: Program, reading: OutputReading) -> None:
+        """Pass on the traceback of Ctrl+C as a stack sample."""
+        found = reading.interruption
+        if found is not None and (location := found.exception.location) is not None:
+            sample = StackSample(self._sources.complete(location), text=found.exception.text, is_interruption=True)
+            self._reporter.add_sample(ReportedSample(program.pid, sample))
 
     def _end(self, end: Callable[[Program], None], *, is_users_wish: bool) -> None:
         with self._changed:

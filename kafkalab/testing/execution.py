@@ -19,7 +19,7 @@ from kafkalab.runner.runner import LEFTOVERS_NOTICE, Runner, RunOptions
 from kafkalab.runner.signals import NOTIFICATIONS, EndRequests, forwarded_signals
 from kafkalab.testing.command_cluster import CommandCluster
 from kafkalab.testing.live_window import KEPT_NOTICE, LiveWindow
-from kafkalab.testing.report import application_lines, has_connected
+from kafkalab.testing.report import application_lines, for_terminal, has_connected, repeat_lines
 
 NOTHING_CONNECTED: Final = (
     "no application connected. Does the command read KAFKA_BOOTSTRAP_SERVERS? @EmbeddedKafka and Testcontainers start their own broker: "
@@ -64,7 +64,7 @@ class Execution:
                 runner = self._runner = cluster.launch(run, templates)
             with closing(runner):
                 status = runner.wait()
-            lines = self._report(cluster.host, runner.run.pid, status)
+            lines = self._report(cluster.host, runner, status)
             if runner.has_stopped_leftovers and not self._is_quiet:
                 lines.insert(0, f"kafkalab exec: {LEFTOVERS_NOTICE}")
             if window is not None:
@@ -84,17 +84,18 @@ class Execution:
                 window.wait_until_closed()
             return status
 
-    def _report(self, host: ClusterHost, pid: int | None, status: int) -> list[str]:
+    def _report(self, host: ClusterHost, runner: Runner, status: int) -> list[str]:
         if not host.hub.requests.settings.of_clients:
             return []
         # Mark the applications as exited even in quiet mode, where no summary is printed. This call also finalizes the application
         # summaries that are saved in the recording.
-        host.mark_applications_exited(pid, status)
+        host.mark_applications_exited(runner.run.pid, status)
         if self._is_quiet:
             return []
         summaries = host.applications()
         heading = "summary" if has_connected(summaries) else NOTHING_CONNECTED
-        return [f"kafkalab exec: {heading}", *application_lines(summaries, host.findings())]
+        lines = [*application_lines(summaries, host.findings()), *repeat_lines(runner.repeating_warning)]
+        return for_terminal([f"kafkalab exec: {heading}", *lines])
 
     def _on_signal(self, number: int) -> None:
         with self._lock:

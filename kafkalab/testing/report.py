@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
+import os
+import textwrap
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.applications.evidence.relevance import stack_sentence
 from kafkalab.analysis.error_catalog import is_normal
+from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.analysis.ranking import worst_first
-from kafkalab.engine.common.texts import counted, one_line
+from kafkalab.engine.common.texts import abridged, counted, one_line
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.summary_index import SummaryIndex
+from kafkalab.testing.incidents import incident_of
 
 if TYPE_CHECKING:
     from kafkalab.host.api import Lab
@@ -21,6 +26,9 @@ if TYPE_CHECKING:
 LINES_MAX: Final = 40
 FINDINGS_MAX: Final = 20
 APPLICATIONS_MAX: Final = 20
+QUOTE_LENGTH_MAX: Final = 300
+WIDTH_MIN: Final = 40
+STDERR: Final = 2
 
 
 def finding_lines(findings: Sequence[Finding]) -> list[str]:
@@ -44,17 +52,47 @@ def application_lines(summaries: Sequence[ApplicationSummary], findings: Sequenc
     blamed = {owner for owner, _ in owned}
     by_priority = sorted(summaries, key=lambda summary: summary.key not in blamed and summary.status in (None, "ok", "exited"))
     shown = {summary.key for summary in by_priority[:APPLICATIONS_MAX]}
-    lines = []
+    lines: list[str] = []
     for summary in summaries:
         if summary.key in shown:
             own = [finding for owner, finding in owned if owner == summary.key]
-            # A stall's finding includes the line about the stack.
-            details = tuple(line for line in summary.lines if not (summary.stack and any(line in finding.text for finding in own)))
-            lines += str(replace(summary, lines=details, findings=())).splitlines()
-            lines += [f"  {line}" for line in finding_lines(own)]
+            lines += _lines_of_application(summary, own)
     if omitted := len(summaries) - len(shown):
         lines.append(f"and {counted(omitted, 'more application')}")
     return [*lines, *finding_lines([finding for owner, finding in owned if owner not in shown])]
+
+
+def _lines_of_application(summary: ApplicationSummary, findings: Sequence[Finding]) -> Iterator[str]:
+    incident = incident_of(summary, findings)
+    details = summary.lines
+    if incident is not None:
+        yield one_line(incident.heading)
+        yield from (f"  {one_line(line)}" for line in incident.details)
+        findings = [finding for finding in findings if finding not in incident.findings]
+        if summary.stack is not None:
+            details = tuple(line for line in details if line != stack_sentence(summary.stack))
+    yield from str(replace(summary, lines=details, findings=())).splitlines()
+    yield from (f"  {line}" for line in finding_lines(findings))
+
+
+def repeat_lines(repeated: RepeatedLine | None) -> list[str]:
+    """Quote the warning that a program was still logging at its end."""
+    if repeated is None:
+        return []
+    return [f"still repeating in the output (at least {repeated.times} times):", f"  {one_line(abridged(repeated.text, QUOTE_LENGTH_MAX))}"]
+
+
+def for_terminal(lines: Sequence[str]) -> list[str]:
+    """Wrap lines if stderr is a terminal. In a log, each stays whole, so that it can be searched."""
+    try:
+        width = os.get_terminal_size(STDERR).columns
+    except OSError:
+        return list(lines)
+    wrapped = []
+    for line in lines:
+        indent = " " * (len(line) - len(line.lstrip()) + 2)
+        wrapped += textwrap.wrap(line, max(width, WIDTH_MIN), subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+    return wrapped
 
 
 def failure_report(lab: Lab, since_ms: float, *, is_shared: bool = False) -> str:

@@ -36,13 +36,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/analysis/applications/evidence/exceptions.py</name>
-    <message>
-      <source>The exception was wrapped in “{key}”.</source>
-      <translation>이 예외를 감싼 예외는 “{key}”입니다.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/analysis/applications/evidence/links.py</name>
     <message>
       <source>Its output names the record at {place}.</source>
@@ -99,6 +92,10 @@
     <message>
       <source>{count:,} of them are not valid {key}, starting at {place}.</source>
       <translation>그중 {count:,}개가 올바른 {key} 형식이 아니며, 첫 레코드는 {place}입니다.</translation>
+    </message>
+    <message>
+      <source>The exception was wrapped in “{key}”.</source>
+      <translation>이 예외를 감싼 예외는 “{key}”입니다.</translation>
     </message>
     <message>
       <source>offset {offset} of {partition}</source>
@@ -1307,6 +1304,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/analysis/findings/culprits.py</name>
+    <message>
+      <source>That alone does not make it the cause.</source>
+      <translation>그것만으로 원인이라고 할 수는 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/analysis/findings/diagnoses/breakpoints.py</name>
     <message>
       <source>Wait at breakpoints</source>
@@ -1518,20 +1522,12 @@
       <translation>코드를 수정하거나, 오류를 잡아서 이런 레코드를 데드 레터 토픽으로 보내세요.</translation>
     </message>
     <message>
-      <source>Fix the error, and restart the application.</source>
-      <translation>오류를 수정한 뒤 애플리케이션을 다시 시작하세요.</translation>
-    </message>
-    <message>
       <source>Call flush() before the producer is destroyed, or records may be lost. The count includes delivered records whose delivery reports were not polled.</source>
       <translation>프로듀서가 소멸되기 전에 flush()를 호출하세요. 그러지 않으면 레코드가 유실될 수 있습니다. 이 개수에는 전송되었지만 전송 결과를 폴링하지 않은 레코드도 포함됩니다.</translation>
     </message>
     <message>
       <source>Exception in the application's output</source>
       <translation>애플리케이션 출력의 예외</translation>
-    </message>
-    <message>
-      <source>Fix the error, unless the application handles it on purpose.</source>
-      <translation>애플리케이션이 의도적으로 처리하는 오류가 아니라면 수정하세요.</translation>
     </message>
     <message>
       <source>{type}: {key}</source>
@@ -1553,8 +1549,20 @@
   <context>
     <name>kafkalab/analysis/findings/diagnoses/failed_records.py</name>
     <message>
-      <source>The application writes dead letters for other records. Check its log, and why its error handler did not write one for this record.</source>
-      <translation>이 애플리케이션은 다른 레코드에는 데드 레터를 씁니다. 로그를 보고, 오류 핸들러가 이 레코드의 데드 레터를 쓰지 않은 이유를 확인하세요.</translation>
+      <source>The application writes dead letters for other records. Check why its error handler did not write one for this record.</source>
+      <translation>이 애플리케이션은 다른 레코드에 대해서는 데드 레터를 씁니다. 오류 핸들러가 이 레코드의 데드 레터를 쓰지 않은 이유를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{client} fetched offset {offset} of {partition} at least {times} times. Group {group} then committed past it, and no dead letter was seen. Unless the last attempt succeeded, the record was dropped.</source>
+      <translation>{client}에서 {partition}의 오프셋 {offset} 레코드를 {times}번 이상 가져왔습니다. 이후 {group} 그룹이 그 뒤의 오프셋을 커밋했고 데드 레터는 관찰되지 않았습니다. 마지막 시도가 성공하지 않았다면 레코드는 버려졌습니다.</translation>
+    </message>
+    <message>
+      <source>{client} fetched offset {offset} of {partition} at least {times} times, and its output says that it gave up. Group {group} then committed past it, and no dead letter was seen.</source>
+      <translation>{client}에서 {partition}의 오프셋 {offset} 레코드를 {times}번 이상 가져왔고, 출력에 따르면 재시도를 포기했습니다. 이후 {group} 그룹이 그 뒤의 오프셋을 커밋했고 데드 레터는 관찰되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>To keep such records, send them to a dead-letter topic.</source>
+      <translation>이런 레코드를 보존하려면 데드 레터 토픽으로 보내세요.</translation>
     </message>
     <message>
       <source>{client} failed on a record of {origin} and sent it to {topic}.</source>
@@ -1595,10 +1603,6 @@
     <message>
       <source>Check the consumer's log for the error. To keep such records, send them to a dead-letter topic.</source>
       <translation>컨슈머 로그에서 오류를 확인하세요. 이런 레코드를 보관하려면 데드 레터 토픽으로 보내세요.</translation>
-    </message>
-    <message>
-      <source>{client} fetched offset {offset} of {partition} at least {times} times. Group {group} then committed past it, and no dead letter was seen. Unless the last attempt succeeded, the record was dropped.</source>
-      <translation>{client}에서 {partition}의 오프셋 {offset} 레코드를 {times}번 이상 가져왔습니다. 이후 {group} 그룹이 그 뒤의 오프셋을 커밋했고 데드 레터는 관찰되지 않았습니다. 마지막 시도가 성공하지 않았다면 레코드는 버려졌습니다.</translation>
     </message>
     <message>
       <source>It may have failed on one of these records instead, which it fetched again at the same time: {records}.</source>
@@ -2082,6 +2086,10 @@
       <translation>애플리케이션 로그에서 오류를 확인하세요. 레코드가 원인이라면 오류를 잡은 뒤 그 레코드를 건너뛰거나 데드 레터 토픽으로 보내세요.</translation>
     </message>
     <message>
+      <source>If it failed on a committed record, that one is skipped for good.</source>
+      <translation>이미 커밋된 레코드에서 실패했다면 그 레코드는 영구히 건너뜁니다.</translation>
+    </message>
+    <message>
       <source>If a record caused the failure, catch the error, and commit each record only after it has been processed or sent to a dead-letter topic.</source>
       <translation>레코드 때문에 실패했다면 오류를 잡고, 각 레코드를 처리하거나 데드 레터 토픽으로 보낸 뒤에만 커밋하세요.</translation>
     </message>
@@ -2092,10 +2100,6 @@
     <message>
       <source>Check the consumer's log for an error. If the consumer was meant to stop, commit its offsets and close it before the application exits.</source>
       <translation>컨슈머 로그에서 오류를 확인하세요. 의도한 중지라면 종료 전에 오프셋을 커밋하고 컨슈머를 닫으세요.</translation>
-    </message>
-    <message>
-      <source>It committed just before it exited. If it failed on a committed record, that one is skipped for good.</source>
-      <translation>종료 직전에 커밋했습니다. 커밋된 레코드에서 실패했다면 그 레코드는 영구히 건너뜁니다.</translation>
     </message>
     <message>
       <source>A restart will read again from offset {offset}.</source>
@@ -3054,6 +3058,10 @@
     <message>
       <source>The consumer is probably failing to process that record. Catch the error, then skip the record or send it to a dead-letter topic.</source>
       <translation>컨슈머가 이 레코드를 처리하지 못하는 것으로 보입니다. 오류를 잡은 뒤 레코드를 건너뛰거나 데드 레터 토픽으로 보내세요.</translation>
+    </message>
+    <message>
+      <source>If a record is the cause, catch the error, then skip the record or send it to a dead-letter topic.</source>
+      <translation>레코드가 원인이라면 오류를 잡은 뒤 그 레코드를 건너뛰거나 데드 레터 토픽으로 보내세요.</translation>
     </message>
     <message>
       <source>The application already writes dead letters. Check that its error handler covers this failure too, including deserialization errors, and that it limits the retries.</source>

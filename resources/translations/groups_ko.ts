@@ -651,10 +651,6 @@
       <translation>레코드</translation>
     </message>
     <message>
-      <source>This record is a guess: no exception or stack sample singles it out. Check it before you skip it.</source>
-      <translation>이 레코드는 추정입니다. 이 레코드를 특정하는 예외나 스택 샘플이 없습니다. 건너뛰기 전에 확인하세요.</translation>
-    </message>
-    <message>
       <source>Skip the earlier records too</source>
       <translation>앞선 레코드도 건너뛰기</translation>
     </message>
@@ -697,6 +693,14 @@
     <message>
       <source>{group} has skipped offset {offset} in {partition}.</source>
       <translation>{group}이(가) {partition}의 오프셋 {offset}을(를) 건너뛰었습니다.</translation>
+    </message>
+    <message>
+      <source>The consumer may have stopped at any of the offsets {offsets}. Check the record before you skip it.</source>
+      <translation>컨슈머는 오프셋 {offsets} 중 어디에서든 멈췄을 수 있습니다. 건너뛰기 전에 레코드를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>This record is a guess: no exception or stack sample singles it out. Check it before you skip it.</source>
+      <translation>이 레코드는 추정입니다. 이 레코드를 특정하는 예외나 스택 샘플이 없습니다. 건너뛰기 전에 확인하세요.</translation>
     </message>
     <message numerus="yes">
       <source>This also skips {n} earlier records.</source>

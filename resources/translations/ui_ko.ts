@@ -4065,6 +4065,10 @@
       <translation>건너뛰기…</translation>
     </message>
     <message>
+      <source>Show records {offsets}</source>
+      <translation>레코드 {offsets} 보기</translation>
+    </message>
+    <message>
       <source>Show record</source>
       <translation>레코드 보기</translation>
     </message>

@@ -12,7 +12,7 @@ from operator import attrgetter
 from typing import Final
 
 from kafkalab.analysis.applications.faults import Faults
-from kafkalab.analysis.applications.progress import Received, Start
+from kafkalab.analysis.applications.progress import Mark, Received, Start
 from kafkalab.analysis.applications.recovery import note_work
 from kafkalab.analysis.applications.state import (
     STRETCHES_MAX,
@@ -241,6 +241,8 @@ def _take_records(progress: Progress, client: TrackedClient, session: GroupSessi
         seek_ms = before.seek_ms if given.start_offset == progress.position else given.at_ms
     start = _start(progress, client, session, given)
     progress.received = Received(start, given.last_start_offset, records_end, given.last_ms, is_repeat, seek_ms)
+    progress.trail.add_fetch(Mark(given.start_offset, given.at_ms))
+    progress.trail.add_fetch(Mark(given.last_start_offset, given.last_ms))
 
 
 def _start(progress: Progress, client: TrackedClient, session: GroupSession | None, given: Given) -> Start:
@@ -307,6 +309,7 @@ def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:
         client.instance.advanced_ms = fact.at_ms
     if fact.is_commit and client is progress.client:
         commits.reports_by_reader += 1
+        progress.note_commit(fact.offset, fact.at_ms)
     commits.reported = fact.offset if fact.offset >= 0 else None
     commits.offset = commits.reported
 

@@ -43,6 +43,19 @@ def note_letter(application: Application, group: str, topic: str, writing: Writi
             retry.fate = "forwarded"
 
 
+def note_given_up(application: Application, place: Origin) -> None:
+    """Record the program's statement that it has given up on a record. The others that it fetched again along with it did not fail."""
+    retry = application.retries.get(place)
+    if retry is None or retry.fate in ("forwarded", "passed"):
+        return
+    for other in application.retries.values():
+        if other is not retry and other.fate in ("retried", "skipped") and not other.is_given_up and _end_together(retry, other):
+            other.fate = "innocent"
+    retry.is_given_up = True
+    retry.fate = "retried"
+    retry.is_reported = False
+
+
 def holds_failures(topic: str, writing: Writing) -> bool:
     """Whether a topic that received error headers is meant for failed records. An ordinary output topic receives such headers if the
     application copies them from a record whose retry has succeeded.
@@ -72,6 +85,8 @@ def settle_retries(application: Application, now_ms: float) -> None:
         along = {other: each for other, each in application.retries.items() if each is not retry and _end_together(retry, each)}
         letters_ms = (at_ms for group, at_ms in application.forwarded if group == retry.group)
         until_ms = retry.last_ms + max(LETTER_DELAY_MS, _margin_ms(retry))
+        if retry.is_given_up:
+            along = {}
         if any(each.fate in ("forwarded", "skipped") for each in along.values()):
             retry.fate = "innocent"
         elif any(retry.last_ms - _margin_ms(retry) <= at_ms <= until_ms for at_ms in letters_ms) or _has_unseen_letter(application, retry):

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import Enum, auto
-from typing import NamedTuple
+from typing import Final, NamedTuple
+
+MARKS_MAX: Final = 6
 
 
 class Start(NamedTuple):
@@ -48,6 +50,31 @@ class Commits:
     """How many reports contained a commit by the partition's reader."""
     stored_ms: float | None = None
     """When the coordinator stored the offset. If it was killed before it could report that, only its successor reveals the commit."""
+
+
+class Mark(NamedTuple):
+    offset: int
+    at_ms: float
+
+
+@dataclass(slots=True)
+class Trail:
+    """The offsets at which the latest fetches started, and the latest committed ones, oldest first. Under load, some are missing."""
+
+    fetches: tuple[Mark, ...] = ()
+    commits: tuple[Mark, ...] = ()
+
+    def add_fetch(self, fetch: Mark) -> None:
+        if fetch not in self.fetches:
+            self.fetches = (*self.fetches, fetch)[-MARKS_MAX:]
+
+    def add_commit(self, commit: Mark, since_ms: float) -> None:
+        """Keep the first time at which an offset was committed after ``since_ms``. Commits can be learned out of order."""
+        firsts: dict[int, Mark] = {}
+        for each in sorted((*self.commits, commit), key=lambda mark: (mark.at_ms, mark.offset)):
+            if each.at_ms >= since_ms:
+                firsts.setdefault(each.offset, each)
+        self.commits = tuple(firsts.values())[-MARKS_MAX:]
 
 
 @dataclass(slots=True)

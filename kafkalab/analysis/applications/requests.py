@@ -131,11 +131,20 @@ def _offsets(client: TrackedClient, sample: Sample) -> None:
     row = sample.row
     if row.api_key == ApiKey.OFFSET_COMMIT and row.groups and (latest := client.latest_session(row.groups[0])) is not None:
         add_names(latest.commit_topics, row.topics)
+        _note_commits(client, sample)
     if row.groups and row.topics and not row.error_code:
         session = client.session(row.groups[0], sample.at_ms)
         add_names(session.topics, row.topics)
         if session.protocol == "manual":
             session.connections.add(sample.connection)
+
+
+def _note_commits(client: TrackedClient, sample: Sample) -> None:
+    for part in sample.partitions:
+        reading = client.instance.application.readings.get((sample.row.groups[0], part.topic))
+        progress = None if reading is None else reading.partitions.get(part.partition)
+        if progress is not None and not part.error_code:
+            progress.note_commit(part.asked_offset, sample.at_ms)
 
 
 def _on_fetch(client: TrackedClient, sample: Sample) -> None:

@@ -7,12 +7,12 @@ from collections import Counter, deque
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
-from typing import Final, Literal, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple, TypeVar
 
 from kafkalab.analysis.applications.measured import FailedSends, LastPoll, PollEvidence, Polling
 from kafkalab.analysis.applications.odd_records import Inspection
 from kafkalab.analysis.applications.pace import Pace, Wait
-from kafkalab.analysis.applications.progress import Commits, Lag, Polls, Received, Usage
+from kafkalab.analysis.applications.progress import Commits, Lag, Mark, Polls, Received, Trail, Usage
 from kafkalab.analysis.applications.trend import Rates
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
@@ -26,6 +26,9 @@ from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.identity import is_unresolved, part_name
 from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.ledger_reports import LogPlace
+
+if TYPE_CHECKING:
+    from kafkalab.analysis.applications.evidence.links import Link
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -357,6 +360,8 @@ class Progress:
     """The offset at which the last fetch response ended."""
     received: Received | None = None
     commits: Commits = field(default_factory=Commits)
+    trail: Trail = field(default_factory=Trail, kw_only=True)
+    """requests.py adds the commits between two of the brokers' reports."""
     # Written by roles.py
     usage: Usage = field(default_factory=Usage)
     # Written by lag.py
@@ -465,6 +470,9 @@ class Progress:
     def is_committed(self, offset: int) -> bool:
         return self.committed is not None and offset < self.committed
 
+    def note_commit(self, offset: int, at_ms: float) -> None:
+        self.trail.add_commit(Mark(offset, at_ms), self.client.instance.started_ms)
+
 
 def _highest(offset: int | None, other: int | None) -> int | None:
     if offset is None or other is None:
@@ -564,6 +572,8 @@ class Retry:
     alternatives: tuple[Origin, ...] = ()
     """The records that were fetched again along with a skipped one. Any of them may be the one that failed."""
     is_reported: bool = False
+    is_given_up: bool = False
+    """Whether the program's output says that its last attempt failed."""
 
 
 @dataclass(slots=True)
@@ -703,8 +713,13 @@ class Consumer:
 
 class SeenException(NamedTuple):
     summary: ExceptionSummary
+    """It says nothing about the records of the latest occurrence, because later commits can still rule some out."""
     instance: Instance
     """The instance that printed it last."""
+    link: Link
+    """The records that fit the latest occurrence."""
+    since_ms: float
+    """When that instance first printed it."""
 
 
 class ForgottenInstance(NamedTuple):

@@ -172,6 +172,9 @@ class ApplicationTracker:
             self.counter.take_totals(topic, level)
 
     def take_stack(self, event: StackSampled) -> None:
+        if event.sample.is_interruption:
+            self.exceptions.take_interruption(event)
+            return
         for application in self.by_name.values():
             for instance in application.instances:
                 if instance.pid == event.pid and instance.is_alive:

@@ -20,6 +20,7 @@ from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.evidence import OffsetRange
 from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, Severity, SkippedRecords
 
 EVERY_API: Final = tuple(API_SPECS)
@@ -121,6 +122,7 @@ class ClientDiagnosis:
         skipped: SkippedRecords | None = None,
         instances: tuple[str, ...] = (),
         title: str = "",
+        candidates: tuple[OffsetRange, ...] = (),
     ) -> None:
         """Create or update the finding for the given client and subject.
 
@@ -131,6 +133,7 @@ class ClientDiagnosis:
         :param skipped: all the records that the group has skipped for this reason. Build it with ``skipped.added``.
         :param instances: the ids of the instances that it is about. By default, they are inferred from the other arguments.
         :param title: a more specific title than the kind's.
+        :param candidates: the records among which that record is, if its position is unknown.
         """
         cluster = self.cluster
         application = cluster.applications.by_name.get(client.application)
@@ -196,6 +199,7 @@ class ClientDiagnosis:
             lesson=self.lesson,
             skipped=skipped,
             instances=instances,
+            candidates=candidates,
         )
 
     def causes(self) -> Iterator[tuple[str, Verdict]]:

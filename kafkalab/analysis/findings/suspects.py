@@ -6,22 +6,26 @@ from dataclasses import replace
 from typing import ClassVar, Final, NamedTuple
 
 from kafkalab.analysis.applications.failures import writes_dead_letters
-from kafkalab.analysis.applications.state import FAILURE_STATUSES, GroupSession, Progress, Reading, Suspect, Verdict
+from kafkalab.analysis.applications.state import FAILURE_STATUSES, GroupSession, Instance, Progress, Reading, Suspect, Verdict
 from kafkalab.analysis.applications.suspects import Suspects
 from kafkalab.analysis.findings.clients import Client
+from kafkalab.analysis.findings.culprits import Culprit, culprit_of, halting_exception
 from kafkalab.analysis.findings.instances import service_instances
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
 from kafkalab.engine.telemetry.findings import Finding, SkippedRange
 from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.levels import GroupOffsetKey
 
 HANDLE_BAD_RECORDS: Final = translatable(
     "The consumer is probably failing to process that record. Catch the error, then skip the record or send it to a dead-letter topic."
+)
+HANDLE_ANY_RECORD: Final = translatable(
+    "If a record is the cause, catch the error, then skip the record or send it to a dead-letter topic."
 )
 EXTEND_ERROR_HANDLER: Final = translatable(
     "The application already writes dead letters. Check that its error handler covers this failure too, including deserialization "
@@ -57,6 +61,8 @@ class _Basis(NamedTuple):
     reading: Reading
     session: GroupSession
     commit_reports: int
+    instance: Instance
+    exception: ExceptionSummary | None
     replaced: Finding | None
 
 
@@ -98,6 +104,10 @@ class RecordDiagnosis(OutcomeDiagnosis):
         application = self.cluster.applications.by_name.get(finding.application)
         return application is not None and not any(each.is_alive for each in service_instances(application, finding))
 
+    def culprit(self, reading: Reading, suspect: Suspect) -> Culprit:
+        exception = halting_exception(suspect.progress.client.instance, self.cluster.applications.summaries)
+        return culprit_of(reading, suspect, exception)
+
     def report_at(
         self,
         reading: Reading,
@@ -107,20 +117,19 @@ class RecordDiagnosis(OutcomeDiagnosis):
         *,
         is_warning: bool,
         verdict: Verdict | None = None,
-        offset: int | None = None,
-        held: RecordPosition | None = None,
+        culprit: Culprit | None = None,
     ) -> None:
-        """Report a finding about the unusual record that the text describes, or else about the record at ``offset``.
+        """Report a finding about a suspect's partition.
 
-        :param held: the record that the handler is known to have. It overrides both.
+        :param culprit: set if the consumer has halted at a record.
         """
         progress = suspect.progress
-        odd = suspect.inspection.odd
-        if odd is not None and odd.description in text:
-            offset = odd.offset
+        culprit = culprit or Culprit()
         client = client_key(progress.client)
         subject = subject_of(reading)
-        if advice is HANDLE_BAD_RECORDS and writes_dead_letters(progress.client.instance.application):
+        if advice is HANDLE_BAD_RECORDS and not culprit.is_unusual:
+            advice = HANDLE_ANY_RECORD
+        elif advice is HANDLE_BAD_RECORDS and writes_dead_letters(progress.client.instance.application):
             advice = EXTEND_ERROR_HANDLER
         elif advice is HANDLE_BAD_RECORDS and connector_of(client.client_id):
             advice = _TOLERATE_BAD_RECORDS
@@ -128,16 +137,15 @@ class RecordDiagnosis(OutcomeDiagnosis):
             (each.received.at_ms for each in reading.partitions.values() if each.received), default=0.0
         )
         self._places[client, subject] = _Place(suspect, progress.done_offset, progress.known_lag)
-        self._keep_basis((client, subject), reading, progress.session)
+        self._keep_basis((client, subject), reading, progress)
         before = self.findings.get((client, subject))
         skipped = None if before is None else before.skipped
-        if self.reports_skips and progress.received is not None:
-            # Without a single suspect, it may be any record of the last fetch.
-            offsets = range(progress.received.fetch_offset, progress.received.records_end) if offset is None else range(offset, offset + 1)
-            skipped = added(
-                self.cluster, before, reading.group, reading.topic, SkippedRange(progress.partition, offsets.start, offsets.stop)
-            )
-        record = (-1, -1) if offset is None else (progress.partition, offset)
+        if self.reports_skips and (offsets := culprit.first_range) is not None:
+            new = SkippedRange(offsets.partition, offsets.start_offset, offsets.end_offset)
+            skipped = added(self.cluster, before, reading.group, reading.topic, new)
+        record = (progress.partition if culprit.candidates else -1, -1)
+        if culprit.record is not None:
+            record = (culprit.record.partition, culprit.record.offset)
         self.report(
             client,
             text,
@@ -149,17 +157,20 @@ class RecordDiagnosis(OutcomeDiagnosis):
             advice=advice,
             setting="" if advice else None,
             verdict=verdict,
-            record=record if held is None else (held.partition, held.offset),
+            record=record,
+            candidates=culprit.candidates,
             skipped=skipped,
         )
 
     def withdraw_outdated(self) -> None:
-        """Undo the reports that were made before a consumer's last commits were known, so that the consumer is examined again.
+        """Undo the reports that were made before a consumer's last commits or its exception were known, so that it is examined again.
 
         Commits come from the brokers' periodic ledger reports, which can arrive after the captured request that ended the session.
         """
         for key, basis in list(self._bases.items()):
-            if _commit_reports(basis.reading, basis.session) > basis.commit_reports:
+            exception = halting_exception(basis.instance, self.cluster.applications.summaries)
+            has_new_exception = exception is not None and (basis.exception is None or exception.last_ms > basis.exception.last_ms)
+            if has_new_exception or _commit_reports(basis.reading, basis.session) > basis.commit_reports:
                 del self._bases[key]
                 self._reported_ms.pop(key, None)
                 self.findings.pop(key, None)
@@ -205,27 +216,41 @@ class RecordDiagnosis(OutcomeDiagnosis):
     def _is_skip_undone(self, finding: Finding) -> bool:
         """Whether a restart would again receive the record that the consumer had not got past."""
         place = self._places.get((Client.of(finding), finding.subject))
-        if place is None or place.suspect.progress.is_committed(finding.offset):
+        record = self._record_to_skip(finding)
+        if place is None or record is None or place.suspect.progress.is_committed(record.offset):
             return False
-        level = self.cluster.view.get(GroupOffsetKey(finding.group, finding.topic, finding.partition))
+        level = self.cluster.view.get(GroupOffsetKey(finding.group, record.topic, record.partition))
         if level is None:
             is_back = place.suspect.progress.committed is None and finding.group in self.cluster.groups
         else:
-            is_back = level.offset <= finding.offset
+            is_back = level.offset <= record.offset
         return is_back and not self.is_stale(finding)
 
     def _is_skipped(self, finding: Finding) -> bool:
         """Whether the group of an application that has ended was moved past the finding's record after the report."""
-        if finding.is_over or finding.offset < 0:
+        record = None if finding.is_over else self._record_to_skip(finding)
+        if record is None:
             return False
-        level = self.cluster.view.get(GroupOffsetKey(finding.group, finding.topic, finding.partition))
-        return level is not None and level.offset > finding.offset and level.commit_ms > finding.last_ms and self.has_ended(finding)
+        level = self.cluster.view.get(GroupOffsetKey(finding.group, record.topic, record.partition))
+        return level is not None and level.offset > record.offset and level.commit_ms > finding.last_ms and self.has_ended(finding)
 
-    def _keep_basis(self, key: tuple[Client, str], reading: Reading, session: GroupSession | None) -> None:
+    def _record_to_skip(self, finding: Finding) -> RecordPosition | None:
+        """Return the finding's record, or else the first of its candidates that a restart would read."""
+        if finding.offset >= 0:
+            return RecordPosition(finding.topic, finding.partition, finding.offset)
+        place = self._places.get((Client.of(finding), finding.subject))
+        if place is None or not finding.candidates or (offset := place.suspect.progress.resume_offset) is None:
+            return None
+        return RecordPosition(finding.topic, place.suspect.progress.partition, offset)
+
+    def _keep_basis(self, key: tuple[Client, str], reading: Reading, progress: Progress) -> None:
+        session = progress.session
+        instance = progress.client.instance
         earlier = self._bases.pop(key, None)
         if session is not None and not session.is_active:
             replaced = earlier.replaced if earlier is not None and earlier.session is session else self.findings.get(key)
-            self._bases[key] = _Basis(reading, session, _commit_reports(reading, session), replaced)
+            exception = halting_exception(instance, self.cluster.applications.summaries)
+            self._bases[key] = _Basis(reading, session, _commit_reports(reading, session), instance, exception, replaced)
 
 
 def subject_of(reading: Reading) -> str:

@@ -5,9 +5,11 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.analysis.output.log_lines import split_source
+from kafkalab.analysis.output.python_traces import CTRL_C, INTERRUPTIONS
 from kafkalab.analysis.output.structured import exception_in_entry
 from kafkalab.analysis.output.text_reader import Found as Found
 from kafkalab.analysis.output.text_reader import TextReader
+from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 
 _SOURCES_MAX: Final = 32
@@ -23,6 +25,8 @@ class ExceptionReader:
         # Compose mixes the lines of its containers, so each has a reader. They are in the order of their latest lines.
         self._readers: dict[str, TextReader] = {}
         self._latest_ms: dict[str, float] = {}
+        self.interruption: Found | None = None
+        """The latest traceback of Ctrl+C."""
 
     def feed(self, line: OutputLine) -> list[Found]:
         """Reads a line, and returns the exceptions that are now known to be complete."""
@@ -33,15 +37,15 @@ class ExceptionReader:
         self._readers[source] = reader
         self._latest_ms[source] = line.at_ms
         if exception := exception_in_entry(text):
-            return _of_program([*found, *reader.flush(), Found(line.at_ms, exception)])
-        return _of_program(found + reader.feed(line.at_ms, text))
+            return self._failures([*found, *reader.flush(), Found(line.at_ms, exception)])
+        return self._failures(found + reader.feed(line.at_ms, text))
 
     def flush(self) -> list[Found]:
         """Ends the stack trace that is being read. Call it when the stream has been silent for a moment, and at its end."""
         found = [each for reader in self._readers.values() for each in reader.flush()]
         self._readers.clear()
         self._latest_ms.clear()
-        return _of_program(found)
+        return self._failures(found)
 
     def _flush_silent_sources(self, now_ms: float) -> list[Found]:
         found: list[Found] = []
@@ -53,7 +57,14 @@ class ExceptionReader:
             found += self._readers.pop(oldest).flush()
         return found
 
+    def _failures(self, found: list[Found]) -> list[Found]:
+        for each in found:
+            if each.exception.type == CTRL_C:
+                self.interruption = each
+        return [each for each in found if _is_failure(each.exception)]
 
-def _of_program(found: list[Found]) -> list[Found]:
-    """Leave out a build tool's report that the program has failed. It comes last, and would be taken for the cause."""
-    return [each for each in found if each.exception.location is not None or not each.exception.type.startswith(_FAILED_CHILD)]
+
+def _is_failure(exception: PrintedException) -> bool:
+    """A build tool's report that the program has failed does not count. It comes last, and would be taken for the cause."""
+    is_build_report = exception.location is None and exception.type.startswith(_FAILED_CHILD)
+    return not is_build_report and exception.type not in INTERRUPTIONS

@@ -23,8 +23,9 @@ _GROUP_MARGIN: Final = re.compile(r"^ ++\| ?")
 _DETAIL: Final = re.compile(r"(?:DETAIL|HINT|CONTEXT|LINE \d++): |\[(?:SQL|parameters): |\(Background on |Failed validating |On instance")
 _VALIDATION: Final = re.compile(r"\d++ validation errors? for ")
 _OUTERMOST_FUNCTIONS: Final = ("<module>", "_run_module_as_main", "_bootstrap", "_bootstrap_inner")
-# These end a program on request, and are not failures.
-_INTERRUPTIONS: Final = ("KeyboardInterrupt", "BdbQuit", "bdb.BdbQuit")
+CTRL_C: Final = "KeyboardInterrupt"
+INTERRUPTIONS: Final = (CTRL_C, "BdbQuit", "bdb.BdbQuit")
+"""These end a program on request, and are not failures."""
 
 
 def python_frame(text: str) -> Frame | None:
@@ -182,7 +183,7 @@ class PythonTrace(Trace):
         is_rethrown = self._ends_in_raise and self._last_frame.function == self._handler
         involves_application = bool(first.frames) or is_own_line(self._last_frame, "python")
         is_wrapper = self._link.startswith(_DIRECT_CAUSE) or (is_rethrown and involves_application)
-        if not is_wrapper or second.type in _INTERRUPTIONS:
+        if not is_wrapper or second.type in INTERRUPTIONS:
             return second
         # A timeout cancels its task. The cancellation has the line that waited, and the timeout has the reason.
         named = second if first.type.endswith("CancelledError") else first
@@ -190,7 +191,7 @@ class PythonTrace(Trace):
 
     def _root(self) -> Cause | None:
         self._complete_current()
-        if self._chain is None or self._chain.type in _INTERRUPTIONS:
+        if self._chain is None:
             return None
         self._chain.frames += self._group_frames
         return self._chain

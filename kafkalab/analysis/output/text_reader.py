@@ -133,8 +133,8 @@ class TextReader:
 def read_text(text: str) -> PrintedException | None:
     """The first exception in a text of several lines."""
     reader = TextReader()
+    found: list[Found] = []
     for line in text.split("\n"):
-        if found := reader.feed(0, line):
-            return found[0].exception
-    found = reader.flush()
-    return found[0].exception if found else None
+        found += reader.feed(0, line)
+    exceptions = (each.exception for each in (*found, *reader.flush()))
+    return next((each for each in exceptions if each.type not in python_traces.INTERRUPTIONS), None)

@@ -44,9 +44,11 @@ def work_of(steps: tuple[Step, ...], inputs: set[str]) -> Work:
         return Work.ON_COLLECTION
     if uses_input:
         return Work.ON_INPUT
-    if collections:
-        return Work.ON_COLLECTION
-    return Work.ON_INPUT if conditions and _tests_contents(conditions[-1], inputs, derived) else Work.UNKNOWN
+    # A collection that is filled only further down does not have this input yet, so the condition is not what flushes it.
+    is_collected = any(any(_filled_collections(statement, inputs | derived)) for statement in statements[: statements.index(running)])
+    if conditions and _tests_contents(conditions[-1], inputs, derived) and not (collections and is_collected):
+        return Work.ON_INPUT
+    return Work.ON_COLLECTION if collections else Work.UNKNOWN
 
 
 def _derived_names(statements: list[ast.AST], inputs: set[str]) -> set[str]:

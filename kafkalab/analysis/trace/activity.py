@@ -175,6 +175,8 @@ def _concerns(finding: Finding, record: TracedRecord, reader: TracedReader) -> b
         return False
     if finding.offset >= 0:
         return (finding.partition, finding.offset) == (record.partition, record.offset)
+    if finding.candidates:
+        return any(offsets.holds(RecordPosition(record.topic, record.partition, record.offset)) for offsets in finding.candidates)
     return reader.fetched_ms is not None and reader.fetched_ms >= finding.first_ms
 
 

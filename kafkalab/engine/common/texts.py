@@ -66,6 +66,14 @@ def edited(text: str, edit: Callable[[str], str]) -> str:
     return text.format(**{name: edited(value, edit) if isinstance(value, str) else value for name, value in text.values.items()})
 
 
+def abridged(text: str, length_max: int) -> str:
+    """Cut the middle out of a long text. An error message often ends with its reason."""
+    if len(text) <= length_max:
+        return text
+    kept = length_max - 1
+    return f"{text[: kept - kept // 2]}…{text[len(text) - kept // 2 :]}"
+
+
 def one_line(text: str) -> str:
     """Replace line breaks and other non-printable characters with escape sequences such as ``\\n`` and ``\\x1b``."""
     return text if text.isprintable() else "".join(char if char.isprintable() else ascii(char)[1:-1] for char in text)

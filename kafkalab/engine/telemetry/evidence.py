@@ -101,6 +101,8 @@ class PrintedException(NamedTuple):
     wrapper: str = ""
     """The type and message of the innermost exception that wraps this one and says something more."""
     secret_marks: tuple[SecretMark, ...] = ()
+    is_given_up: bool = False
+    """Whether its log line says that the program has stopped retrying ``named_record``."""
 
     @property
     def headline(self) -> str:
@@ -166,6 +168,8 @@ class StackSample(NamedTuple):
     text: str = ""
     """The thread's or task's whole stack."""
     secret_marks: tuple[SecretMark, ...] = ()
+    is_interruption: bool = False
+    """Whether this is the traceback of Ctrl+C instead. Its event has the command's pid."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
 from kafkalab.engine.common.texts import one_line
-from kafkalab.engine.telemetry.evidence import ExceptionSummary
+from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange
 from kafkalab.engine.telemetry.identity import recorded_name
 
 Severity = Literal["warning", "hint"]
@@ -95,6 +95,8 @@ class Finding:
     """The exception that the text is about."""
     instances: tuple[str, ...] = ()
     """The ids of the application's instances that fit the evidence best. They decide under which of its services it is listed."""
+    candidates: tuple[OffsetRange, ...] = ()
+    """If the text is about one record of ``topic`` whose position is unknown, the records among which it is."""
 
     def __post_init__(self) -> None:
         # Derive the application name from the client id, because older recordings do not include the name.
@@ -124,11 +126,16 @@ class Finding:
         return self.is_over
 
     @property
+    def is_about_record(self) -> bool:
+        """Whether the finding has a record, or the candidates for one."""
+        return self.offset >= 0 or bool(self.candidates)
+
+    @property
     def is_warning(self) -> bool:
         return self.severity == "warning"
 
     def __str__(self) -> str:
-        return one_line(f"{self.severity} [{self.kind}]: {self.text} {self.advice}")
+        return one_line(f"{self.severity} [{self.kind}]: {self.text} {self.advice}".rstrip())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -31,6 +31,8 @@ class Contents:
     unparsed: bytes = b""
     """The value, if it is not JSON."""
     is_json: bool = False
+    json_error_index: int | None = None
+    """Where a value that is text stops being JSON."""
     is_utf8: bool = True
     null_parts: list[RecordPart] = field(default_factory=list)
 
@@ -60,6 +62,7 @@ def contents_of(position: RecordPosition, record: Record) -> Contents:
         except (ValueError, RecursionError) as e:
             contents.unparsed = record.value
             contents.is_utf8 = not isinstance(e, UnicodeDecodeError)
+            contents.json_error_index = e.pos if isinstance(e, json.JSONDecodeError) else None
     key = None if record.key is None else record.key.decode(errors="replace")
     pending: list[tuple[FieldPath, object]] = [(_ROOT, {"key": key, "value": value})]
     while pending:

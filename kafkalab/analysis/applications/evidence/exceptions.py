@@ -10,22 +10,22 @@ from typing import Final
 
 from kafkalab.analysis.applications.deliveries import Deliveries
 from kafkalab.analysis.applications.evidence.fetched import READ_DELAY_MS, CommitHistory, fetched_ranges, has_unreported_fetch
-from kafkalab.analysis.applications.evidence.links import Link, Linker, printable
+from kafkalab.analysis.applications.evidence.links import Link, Linker
+from kafkalab.analysis.applications.evidence.relevance import AUTO_COMMIT_MS, stack_of
 from kafkalab.analysis.applications.evidence.runs import TrackedRun
+from kafkalab.analysis.applications.failures import note_given_up
 from kafkalab.analysis.applications.lifecycle import KnownApplications
 from kafkalab.analysis.applications.services import assign_services
 from kafkalab.analysis.applications.state import Instance, SeenException, entry
+from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.output.notices import is_missing_flush
-from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException
+from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSampled
 from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.engine.telemetry.runs import Run, RunKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
 EXCEPTIONS_MAX: Final = 5
 """How many different exceptions are kept for one application or service. Each is repeated in every update of its summary."""
-RECORDS_MAX: Final = 50
-RANGES_MAX: Final = 64
 WAITING_MAX: Final = 200
 FETCH_REPORTED_MS: Final = 1_000
 """How much later than an exception the fetch that caused it may reach the analysis."""
@@ -71,6 +71,15 @@ class ExceptionTracker:
             output = output.earlier
         if output is not None and event.at_ms >= output.tracked.run.started_ms:
             output.recent.append(event)
+
+    def take_interruption(self, event: StackSampled) -> None:
+        """Give the traceback of Ctrl+C to the run's only instance that had stalled, unless its stack was sampled."""
+        for output in self._outputs.values():
+            tracked = output.tracked
+            stalled = [each for each in tracked.instances if each.halted_ms >= each.last_ms - AUTO_COMMIT_MS]
+            if tracked.run.pid == event.pid and len(stalled) == 1 and stack_of(stalled[0]) is None:
+                stalled[0].stack = event
+                stalled[0].application.is_changed = True
 
     def clear(self) -> None:
         for run_id, output in self._outputs.items():
@@ -186,36 +195,22 @@ def _repeats_last_message(instance: Instance, event: ExceptionPrinted) -> bool:
     return bool(event.exception.message) and event.exception.message == last.summary.latest.message
 
 
-def _wrapper_sentence(exception: PrintedException) -> str:
-    # A recording without contents leaves out what the placeholder named key holds.
-    return translatable("The exception was wrapped in “{key}”.").format(key=exception.wrapper) if exception.wrapper else ""
-
-
 def _count(instance: Instance, event: ExceptionPrinted, link: Link) -> None:
     application = instance.application
     exception = event.exception
+    if exception.is_given_up and exception.named_record is not None:
+        note_given_up(application, Origin(*exception.named_record))
     if _repeats_last_message(instance, event):
         return
     summary = ExceptionSummary(exception, 0, event.at_ms, event.at_ms)
+    since_ms = event.at_ms
     for key, seen in _exceptions_of_service(instance).items():
         if seen.summary.latest.key == exception.key:
-            summary = application.exceptions.pop(key).summary
-    records = [*summary.records, *filter(None, [link.record])]
-    summary = ExceptionSummary(
-        exception,
-        occurrences=summary.occurrences + event.repeats,
-        first_ms=summary.first_ms,
-        last_ms=event.at_ms,
-        explanation=joined((link.explanation, _wrapper_sentence(exception)), " "),
-        fetched=link.fetched[:RANGES_MAX],
-        record=link.record,
-        records=tuple(dict.fromkeys(records))[-RECORDS_MAX:],
-    )
-    if link.match is not None:
-        summary = summary._replace(
-            matching=link.match.records[:RECORDS_MAX], evidence=link.match.evidence, field=printable(link.match.field)
-        )
-    entry(application.exceptions, (exception.key, instance), lambda: SeenException(summary, instance))
+            del application.exceptions[key]
+            summary = seen.link.added_to(seen.summary)
+            since_ms = seen.since_ms if seen.instance is instance else since_ms
+    summary = summary._replace(latest=exception, occurrences=summary.occurrences + event.repeats, last_ms=event.at_ms)
+    entry(application.exceptions, (exception.key, instance), lambda: SeenException(summary, instance, link, since_ms))
     for key in list(_exceptions_of_service(instance))[:-EXCEPTIONS_MAX]:
         del application.exceptions[key]
     application.is_changed = True

@@ -9,14 +9,17 @@ from kafkalab.analysis.applications.deliveries import RECORDS_BEFORE, Deliveries
 from kafkalab.analysis.applications.evidence.contents import Contents, contents_of
 from kafkalab.analysis.applications.evidence.matching import Match, find_match
 from kafkalab.analysis.applications.evidence.phases import phase_sentence
+from kafkalab.analysis.applications.evidence.position import OpenRecords, includes
 from kafkalab.analysis.applications.state import Instance
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition
+from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition
 
 COMPARED_RECORDS_MAX: Final = 5_000
 """How many records are compared with exceptions in one round."""
 QUOTE_LENGTH_MAX: Final = 60
+RECORDS_MAX: Final = 50
+RANGES_MAX: Final = 64
 
 # A recording without contents leaves out what the placeholder named key holds.
 _ONE_MATCHES: Final = {
@@ -56,6 +59,36 @@ class Link(NamedTuple):
             return None
         return self.match.records[0]
 
+    def within(self, records: OpenRecords) -> Link:
+        """Keep what fits the position of a handler that has halted. A position that the program has stated needs no such check."""
+        match = self.match
+        if not self.fetched or not records.possible or (match is not None and match.evidence in ("offset", "variable")):
+            return self
+        if match is None:
+            return self._replace(fetched=records.possible)
+        inside = tuple(record for record in match.records if includes(records.possible, record))
+        if match.evidence == "value":
+            # A worker can still have a record that was committed long ago.
+            return Link(records.possible, match._replace(records=inside)) if inside else self._replace(match=_doubted(match))
+        if not inside:
+            return Link(records.possible)
+        match = match._replace(records=inside)
+        return Link(records.possible, match if includes(records.likely, inside[0]) else _doubted(match))
+
+    def added_to(self, summary: ExceptionSummary) -> ExceptionSummary:
+        """Replace what a summary says about the records of its latest occurrence."""
+        records = [*summary.records, *filter(None, [self.record])]
+        match = self.match
+        return summary._replace(
+            explanation=joined((self.explanation, _wrapper_sentence(summary.latest)), " "),
+            fetched=self.fetched[:RANGES_MAX],
+            record=self.record,
+            records=tuple(dict.fromkeys(records))[-RECORDS_MAX:],
+            matching=() if match is None else match.records[:RECORDS_MAX],
+            evidence=None if match is None else match.evidence,
+            field="" if match is None else printable(match.field),
+        )
+
     @property
     def explanation(self) -> str:
         if self.match is None:
@@ -72,6 +105,14 @@ class Link(NamedTuple):
             return sentence
         ranges = sorted(self.fetched, key=lambda each: not each.holds(first))
         return joined((_fetched_sentence(ranges), sentence), " ")
+
+
+def _doubted(match: Match) -> Match:
+    return match._replace(is_conclusive=False)
+
+
+def _wrapper_sentence(exception: PrintedException) -> str:
+    return translatable("The exception was wrapped in “{key}”.").format(key=exception.wrapper) if exception.wrapper else ""
 
 
 def printable(text: str) -> str:
@@ -137,7 +178,7 @@ class Linker:
                 (fetched if offsets.holds(position) else earlier).append(contents_of(position, record))
         match = find_match(exception, fetched, earlier)
         # A record that was not compared may match as well.
-        return match if match is None or is_complete else match._replace(is_conclusive=False)
+        return match if match is None or is_complete else _doubted(match)
 
 
 def _stated(exception: PrintedException, instance: Instance) -> Iterator[Match]:

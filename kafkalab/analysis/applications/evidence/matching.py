@@ -27,9 +27,12 @@ _NULL: Final = re.compile(r"NoneType|NullPointer|NullReference|\b(?:undefined|nu
 _NULL_EXPRESSION: Final = re.compile(r'(\w+)(?:\(\))?" is null')
 _MEMBER_OF_NULL: Final = re.compile(r"""(?:\(reading |'NoneType' object has no attribute |Cannot invoke "[\w.$]*\.)'?(\w+)""")
 _NOT_JSON: Final = re.compile(
-    r"JSONDecodeError|JsonParseException|JsonEOFException|MalformedJson|JsonReaderException|"
+    r"JSONDecodeError|JsonParseException|StreamReadException|JsonEOFException|MalformedJson|JsonReaderException|"
     r"in JSON at position|not valid JSON|end of JSON input|invalid character '"
 )
+_NO_INPUT: Final = re.compile(r"end of JSON input|end-of-input")
+_BAD_TOKEN: Final = re.compile(r"(?:invalid character|Unexpected token|Unexpected character|Unrecognized token) \(?'([ -&(-\[\]-~]{1,50})'")
+_ERROR_INDEX: Final = re.compile(r"\(char (\d+)\)")
 _NOT_UTF8: Final = re.compile(r"UnicodeDecodeError.*utf-?8", re.IGNORECASE)
 _WORDS_FOR_PART: Final = {"key": ("key",), "value": ("value", "deserializ"), "header": ("header",)}
 
@@ -70,7 +73,21 @@ def _by_format(exception: PrintedException, fetched: Sequence[Contents], known: 
         yield Match("format", _select(fetched, lambda record: not record.is_utf8), any(record.is_utf8 for record in known), "UTF-8")
     elif _NOT_JSON.search(text):
         # If no record is JSON, the application may have parsed something else.
-        yield Match("format", _select(fetched, lambda record: not record.is_json), any(record.is_json for record in known), "JSON")
+        records = _select(fetched, lambda record: not record.is_json and _can_cause_json_error(record, exception))
+        yield Match("format", records, any(record.is_json for record in known), "JSON")
+
+
+def _can_cause_json_error(record: Contents, exception: PrintedException) -> bool:
+    """Whether a value fits what the parser has said. A program also parses other things, such as a service's response."""
+    if RecordPart("value") in record.null_parts:
+        return _NO_INPUT.search(exception.message) is not None
+    if token := _BAD_TOKEN.search(exception.message):
+        return token[1].encode() in record.unparsed
+    index = _ERROR_INDEX.search(exception.message)
+    if index is None or record.json_error_index is None:
+        return True
+    # Parsers and their versions agree only on whether the very start is wrong.
+    return (index[1] == "0") == (record.json_error_index == 0)
 
 
 def _by_value(exception: PrintedException, fetched: Sequence[Contents]) -> Iterator[Match]:

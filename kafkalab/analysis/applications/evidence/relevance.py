@@ -6,6 +6,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.evidence.fetched import SEND_DELAY_MS, partitions_read_by
 from kafkalab.analysis.applications.evidence.links import place_of
+from kafkalab.analysis.applications.evidence.position import includes, open_records
 from kafkalab.analysis.applications.state import ALREADY_COMMITTED, SETUP_APIS, Application, Instance, SeenException, Verdict
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.engine.common.texts import joined, translatable
@@ -33,8 +34,12 @@ def committed_offset(application: Application, record: RecordPosition) -> int:
 
 
 def _as_of_now(application: Application, seen: SeenException, verdict: Verdict) -> ExceptionSummary:
-    summary = seen.summary._replace(
-        may_be_cause=_may_be_cause(application, seen, verdict),
+    may_be_cause = _may_be_cause(application, seen, verdict)
+    link = seen.link
+    if may_be_cause and _is_last(application, seen):
+        link = link.within(open_records(seen.instance, seen.summary.last_ms))
+    summary = link.added_to(seen.summary)._replace(
+        may_be_cause=may_be_cause,
         is_of_earlier_start=not seen.instance.is_alive and application.latest.started_ms > seen.instance.last_ms,
     )
     if summary.may_be_cause and summary.record is not None and committed_offset(application, summary.record) > summary.record.offset:
@@ -42,9 +47,17 @@ def _as_of_now(application: Application, seen: SeenException, verdict: Verdict) 
     return summary
 
 
+def _is_last(application: Application, seen: SeenException) -> bool:
+    return all(
+        other.summary.last_ms <= seen.summary.last_ms for other in application.exceptions.values() if other.instance is seen.instance
+    )
+
+
 def _may_be_cause(application: Application, seen: SeenException, verdict: Verdict) -> bool:
     instance = seen.instance
     if verdict.status == "ok" or instance.was_stopped or is_missing_flush(seen.summary.latest):
+        return False
+    if not _is_last(application, seen) and _is_behind_handler(seen):
         return False
     was_halted = _was_halted_until_exit(application, seen)
     if instance.exit_status in ENDED_FROM_OUTSIDE and not was_halted:
@@ -73,8 +86,8 @@ def _was_halted_until_exit(application: Application, seen: SeenException) -> boo
     if instance.is_alive or _has_gone_on(application, seen):
         return False
     halted_ms = instance.halted_ms
-    record = seen.summary.record
-    if record is not None and seen.summary.records == (record,) and committed_offset(application, record) == record.offset:
+    record = seen.link.record
+    if record is not None and set(seen.summary.records) <= {record} and committed_offset(application, record) == record.offset:
         # It may have been ended before its wait was long enough to count as a stall.
         halted_ms = max(halted_ms, seen.summary.last_ms)
     return halted_ms >= max(seen.summary.first_ms + AUTO_COMMIT_MS, instance.last_ms - AUTO_COMMIT_MS)
@@ -95,10 +108,28 @@ def _was_cut_short(seen: SeenException) -> bool:
 def _has_gone_on(application: Application, seen: SeenException) -> bool:
     """Whether a stalled consumer's handler has outlived an exception, and so is held up by something else."""
     stack = seen.instance.stack
-    if stack is not None and stack.at_ms > seen.summary.last_ms + AUTO_COMMIT_MS:
+    # Ctrl+C reaches the main thread, which may just be waiting for a worker that has died.
+    if stack is not None and not stack.sample.is_interruption and stack.at_ms > seen.summary.last_ms + AUTO_COMMIT_MS:
         return True
-    record = seen.summary.record
-    return record is not None and committed_offset(application, record) > record.offset + 1
+    record = seen.link.record
+    if record is None:
+        return _has_recurred_during_work(seen)
+    return committed_offset(application, record) > record.offset + 1
+
+
+def _has_recurred_during_work(seen: SeenException) -> bool:
+    """Whether an instance has made progress between two occurrences of an exception, as it does beside a failing background task."""
+    if seen.since_ms == seen.summary.last_ms:
+        return False
+    received = [progress.received for _, progress in partitions_read_by(seen.instance) if progress.received is not None]
+    began_before_work = all(seen.since_ms < each.start.at_ms - SEND_DELAY_MS for each in received)
+    return seen.instance.advanced_ms > seen.since_ms + (0 if began_before_work else AUTO_COMMIT_MS)
+
+
+def _is_behind_handler(seen: SeenException) -> bool:
+    """Whether the commits show that the program has finished with an exception's record."""
+    record = seen.link.record
+    return record is not None and not includes(open_records(seen.instance, None).likely, record)
 
 
 def stack_of(instance: Instance) -> StackSample | None:

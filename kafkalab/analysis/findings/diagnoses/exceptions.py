@@ -11,13 +11,12 @@ from kafkalab.analysis.applications.state import Application
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
 from kafkalab.analysis.output.notices import is_missing_flush
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.common.texts import abridged, joined, translatable
 from kafkalab.engine.telemetry.evidence import ExceptionSummary
 from kafkalab.engine.telemetry.findings import Finding
 
 HEADLINE_LENGTH_MAX: Final = 300
 _FIX_OR_SKIP: Final = translatable("Fix the code, or catch the error and send such records to a dead-letter topic.")
-_FIX: Final = translatable("Fix the error, and restart the application.")
 _FLUSH: Final = translatable(
     "Call flush() before the producer is destroyed, or records may be lost. The count includes delivered records whose delivery reports "
     "were not polled."
@@ -30,7 +29,7 @@ class ExceptionInOutput(OutcomeDiagnosis):
     kind = "exception"
     lesson = "offsets"
     title = translatable("Exception in the application's output")
-    advice = translatable("Fix the error, unless the application handles it on purpose.")
+    advice = ""
     severity = "hint"
     assumes_poll_loop = False
 
@@ -71,8 +70,8 @@ class ExceptionInOutput(OutcomeDiagnosis):
         key = _subject(exception, application)
         record = exception.record
         advice = None
-        if exception.may_be_cause:
-            advice = _FIX_OR_SKIP if exception.matching else _FIX
+        if exception.may_be_cause and exception.matching:
+            advice = _FIX_OR_SKIP
         elif is_missing_flush(exception.latest):
             advice = _FLUSH
         topic = "" if record is None else record.topic
@@ -99,9 +98,7 @@ def _subject(exception: ExceptionSummary, application: Application) -> str:
 def _sentence(client: Client, exception: ExceptionSummary) -> str:
     latest = exception.latest
     # A recording without contents leaves out what the placeholder named key holds.
-    message = " ".join(latest.message.split()).removesuffix(".")
-    if len(message) > HEADLINE_LENGTH_MAX:
-        message = f"{message[:HEADLINE_LENGTH_MAX]}…"
+    message = abridged(" ".join(latest.message.split()).removesuffix("."), HEADLINE_LENGTH_MAX)
     what = translatable("{type}: {key}").format(type=latest.short_type, key=message) if message else latest.short_type
     if latest.location is not None:
         what = translatable("{exception} at {place}").format(exception=what, place=code_place(latest.location))

@@ -21,8 +21,19 @@ from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 
 LASTS_MS: Final = 300_000
 _CHECK_ERROR_HANDLER: Final = translatable(
-    "The application writes dead letters for other records. Check its log, and why its error handler did not write one for this record."
+    "The application writes dead letters for other records. Check why its error handler did not write one for this record."
 )
+_MAYBE_DROPPED: Final = translatable(
+    "{client} fetched offset {offset} of {partition} at least {times} times. Group {group} then committed past it, and no dead "
+    "letter was seen. Unless the last attempt succeeded, the record was dropped."
+)
+_GIVEN_UP: Final = translatable(
+    "{client} fetched offset {offset} of {partition} at least {times} times, and its output says that it gave up. Group {group} then "
+    "committed past it, and no dead letter was seen."
+)
+_KEEP_RECORDS: Final = translatable("To keep such records, send them to a dead-letter topic.")
+SPRING_ATTEMPTS: Final = 10
+"""Spring's default error handler gives up after this many. After fewer, the last attempt has probably succeeded."""
 
 
 class _Target(NamedTuple):
@@ -159,21 +170,24 @@ class SkippedAfterRetries(OutcomeDiagnosis):
 
     def _report(self, client: Client, place: Origin, retry: Retry, skipped: SkippedRecords) -> None:
         assert place.partition is not None and place.offset is not None
-        text = translatable(
-            "{client} fetched offset {offset} of {partition} at least {times} times. Group {group} then committed past it, and no dead "
-            "letter was seen. Unless the last attempt succeeded, the record was dropped."
-        ).format(client=client, offset=place.offset, partition=place._replace(offset=None), times=retry.times, group=retry.group)
+        text = _GIVEN_UP if retry.is_given_up else _MAYBE_DROPPED
+        text = text.format(client=client, offset=place.offset, partition=place._replace(offset=None), times=retry.times, group=retry.group)
         if retry.alternatives:
             others = translatable("It may have failed on one of these records instead, which it fetched again at the same time: {records}.")
             text = joined((text, others.format(records=listed(list(map(str, retry.alternatives))))), " ")
+        application = self.cluster.applications.by_name.get(client.application)
+        advice = _KEEP_RECORDS if application is not None and application.run_ids else None
+        retries = self._reported[client, place.topic].values()
+        has_failed = any(each.is_given_up or each.difference or each.times >= SPRING_ATTEMPTS for each in retries)
         self.report(
             client,
             joined((text, retry.difference), " "),
+            severity="warning" if has_failed else "hint",
             subject=place.topic,
             group=retry.group,
             topic=place.topic,
             proof=[retry.request],
-            advice=_CHECK_ERROR_HANDLER if self._writes_dead_letters(client) else None,
+            advice=_CHECK_ERROR_HANDLER if self._writes_dead_letters(client) else advice,
             record=(place.partition, place.offset),
             skipped=skipped,
         )

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.analysis.applications.evidence.fetched import partitions_read_by
 from kafkalab.analysis.applications.odd_records import Inspection
 from kafkalab.analysis.applications.progress import Role
-from kafkalab.analysis.applications.state import Instance, Progress, Reading, Suspect
+from kafkalab.analysis.applications.state import ALREADY_COMMITTED, Instance, Progress, Reading, Suspect
 from kafkalab.analysis.applications.suspects import PARTITIONS_INSPECTED_MAX
 from kafkalab.analysis.applications.tool_names import is_tool_name
+from kafkalab.analysis.findings.culprits import Culprit, unusual_sentence
 from kafkalab.analysis.findings.diagnoses.stalls import NoProgress
 from kafkalab.analysis.findings.outcome import client_key
 from kafkalab.analysis.findings.suspects import (
@@ -21,6 +21,7 @@ from kafkalab.analysis.findings.suspects import (
     subject_of,
 )
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import GroupOffsetKey
 
@@ -28,6 +29,7 @@ _CHECK_LOG: Final = translatable(
     "Check the application's log for the error. If a record caused it, catch the error, then skip the record or send it to a dead-letter "
     "topic."
 )
+_MAY_BE_COMMITTED: Final = translatable("If it failed on a committed record, that one is skipped for good.")
 _COMMIT_LATER: Final = translatable(
     "If a record caused the failure, catch the error, and commit each record only after it has been processed or sent to a dead-letter "
     "topic."
@@ -84,32 +86,35 @@ class QuitsAfterBatch(RecordDiagnosis):
         may_have_crashed = not progress.session.has_left and (instance.exit_status is None or instance.has_failed)
         is_last_received = is_immediate and may_have_crashed and suspect.is_in_last_fetch
         is_plausible = is_next_record or is_last_received or (not has_advanced and (is_immediate or bool(suspect.compression)))
-        if odd is not None and is_plausible:
+        culprit = self.culprit(reading, suspect)
+        if odd is not None and culprit.is_unusual and is_plausible:
             text = _stopped_at(reading, progress, odd.offset) if is_next_record or is_last_received else _stopped_in(reading, progress)
             is_certain = is_next_record or (is_last_received and instance.exit_status is not None) or _fails_at_work(progress)
             text = joined((text, odd.description, self._fate(progress)), " ")
-            self.report_at(reading, suspect, text, HANDLE_BAD_RECORDS, is_warning=is_certain)
+            self.report_at(reading, suspect, text, HANDLE_BAD_RECORDS, is_warning=is_certain, culprit=culprit)
         elif suspect.compression:
             text = joined((_stopped_at(reading, progress, offset), suspect.compression), " ")
-            self.report_at(reading, suspect, text, CHECK_CODEC, is_warning=_fails_at_work(progress), offset=offset)
+            first = Culprit(RecordPosition(reading.topic, progress.partition, offset))
+            self.report_at(reading, suspect, text, CHECK_CODEC, is_warning=_fails_at_work(progress), culprit=first)
         elif _fails_at_work(progress):
-            self._report_failure(reading, suspect)
-        elif is_immediate and not has_advanced and not progress.session.has_left:
-            if progress.received.fetch_offset == progress.received.start.offset:
-                self.report_at(reading, suspect, _stopped_in(reading, progress), None, is_warning=False, offset=offset)
+            self._report_failure(reading, suspect, culprit)
+        elif odd is not None and is_plausible:
+            text = joined((_stopped_in(reading, progress), unusual_sentence(suspect, culprit), self._fate(progress)), " ")
+            self.report_at(reading, suspect, text, HANDLE_BAD_RECORDS, is_warning=is_next_record, culprit=culprit)
+        elif is_immediate and not progress.session.has_left:
+            is_first_fetch = not has_advanced and progress.received.fetch_offset == progress.received.start.offset
+            if is_first_fetch or (may_have_crashed and culprit.record is not None and len(progress.uncommitted) == 1):
+                self.report_at(reading, suspect, _stopped_in(reading, progress), None, is_warning=False, culprit=culprit)
 
-    def _report_failure(self, reading: Reading, suspect: Suspect) -> None:
+    def _report_failure(self, reading: Reading, suspect: Suspect, culprit: Culprit) -> None:
         progress = suspect.progress
-        instance = progress.client.instance
-        offsets = progress.uncommitted
-        text = joined((_failed_after(reading, progress, offsets), self._fate(progress)), " ")
-        # With auto-commit, closing a consumer also commits the record that its handler has just failed on.
-        if any(other.has_advanced for other in reading.partitions.values()) and instance.last_ms - instance.advanced_ms <= self.WITHIN_MS:
-            skipped = translatable("It committed just before it exited. If it failed on a committed record, that one is skipped for good.")
-            text = joined((text, skipped), " ")
-        inputs = (other for _, other in partitions_read_by(instance) if other.usage.role is not Role.OWN_STATE)
-        is_only_record = len(offsets) == 1 and not any(other.uncommitted for other in inputs if other is not progress)
-        self.report_at(reading, suspect, text, _CHECK_LOG, is_warning=True, offset=offsets.start if is_only_record else None)
+        uncommitted = progress.uncommitted
+        offsets = culprit.first_range or OffsetRange(reading.topic, progress.partition, uncommitted.start, uncommitted.stop)
+        progress = reading.partitions.get(offsets.partition, progress)
+        sentences = [_failed_after(progress, offsets), unusual_sentence(suspect, culprit), self._fate(progress)]
+        if progress.is_committed(offsets.start_offset) and not culprit.is_unusual:
+            sentences.append(_MAY_BE_COMMITTED if culprit.record is None else ALREADY_COMMITTED)
+        self.report_at(reading, suspect, joined(sentences, " "), _CHECK_LOG, is_warning=True, culprit=culprit)
 
     def _fate(self, progress: Progress) -> str:
         """Say what a restart does with the uncommitted records."""
@@ -172,10 +177,13 @@ class CrashSkipsRecord(RecordDiagnosis):
             if not (fails_at_once and suspect.is_committed):
                 return False
         assert suspect.inspection.odd is not None
+        culprit = self.culprit(reading, suspect)
+        if not culprit.is_unusual:
+            return False
         text = translatable("{client} received the record at offset {offset} of {partition}, then exited.").format(
             client=client_key(progress.client), offset=suspect.inspection.odd.offset, partition=partition_name(reading, progress)
         )
-        self.report_at(reading, suspect, joined((text, suspect.description), " "), None, is_warning=is_certain)
+        self.report_at(reading, suspect, joined((text, suspect.description), " "), None, is_warning=is_certain, culprit=culprit)
         return True
 
     def _examine_failure(self, reading: Reading, progress: Progress) -> None:
@@ -187,12 +195,15 @@ class CrashSkipsRecord(RecordDiagnosis):
             return
         if instance.last_ms - progress.received.at_ms > QuitsAfterBatch.WITHIN_MS:
             return
-        offsets = range(progress.received.fetch_offset, progress.received.records_end)
+        suspect = self.suspects.at(reading, progress, progress.received.fetch_offset)
+        culprit = self.culprit(reading, suspect)
+        if (offsets := culprit.first_range) is None:
+            return
+        progress = reading.partitions.get(offsets.partition, progress)
         skipped = translatable("Offset {offset} is already committed, so a restart skips everything before it for good.")
-        text = joined((_failed_after(reading, progress, offsets), skipped.format(offset=progress.committed)), " ")
-        suspect = self.suspects.at(reading, progress, offsets.start)
+        text = joined((_failed_after(progress, offsets), skipped.format(offset=progress.committed)), " ")
         # The process may also have failed on something else after it had handled its records, as a test does.
-        self.report_at(reading, suspect, text, _COMMIT_LATER, is_warning=False, offset=offsets.start if len(offsets) == 1 else None)
+        self.report_at(reading, suspect, text, _COMMIT_LATER, is_warning=False, culprit=culprit)
 
 
 class LagAtExit(RecordDiagnosis):
@@ -234,10 +245,12 @@ class LagAtExit(RecordDiagnosis):
             offset=progress.committed,
         )
         advice = COMMIT_NEXT_OFFSET if is_off_by_one else self.advice
+        culprit = None
         if suspect.inspection.odd is not None:
-            text = joined((text, suspect.inspection.odd.description), " ")
+            culprit = self.culprit(reading, suspect)
+            text = joined((text, unusual_sentence(suspect, culprit)), " ")
             advice = HANDLE_BAD_RECORDS
-        self.report_at(reading, suspect, text, advice, is_warning=False)
+        self.report_at(reading, suspect, text, advice, is_warning=False, culprit=culprit)
 
 
 class CommitsPastEnd(RecordDiagnosis):
@@ -297,17 +310,17 @@ def _received_ms(progress: Progress) -> float:
     return 0.0 if progress.received is None else progress.received.at_ms
 
 
-def _failed_after(reading: Reading, progress: Progress, offsets: range) -> str:
-    if len(offsets) == 1:
+def _failed_after(progress: Progress, offsets: OffsetRange) -> str:
+    if offsets.end_offset - offsets.start_offset == 1:
         text = translatable("{client} exited with status {status} after it had received the record at offset {first} of {partition}.")
     else:
         text = translatable("{client} exited with status {status} after it had received offsets {first}-{last} of {partition}.")
     return text.format(
         client=client_key(progress.client),
         status=progress.client.instance.exit_status,
-        first=offsets.start,
-        last=offsets.stop - 1,
-        partition=partition_name(reading, progress),
+        first=offsets.start_offset,
+        last=offsets.end_offset - 1,
+        partition=f"{offsets.topic}-{offsets.partition}",
     )
 
 

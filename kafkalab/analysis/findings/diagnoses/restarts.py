@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.progress import Received
 from kafkalab.analysis.applications.state import Application, Progress, Reading, TrackedClient, Verdict
+from kafkalab.analysis.findings.culprits import unusual_sentence
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.findings.diagnosis import listed
 from kafkalab.analysis.findings.outcome import client_key
@@ -100,13 +101,15 @@ class SameRecordsEachStart(RecordDiagnosis):
         dies_soon = _has_died_soon(progress) or (died_soon_before and is_frequent)
         is_crashing = bool(progress.committed) and dies_soon and not progress.is_off_by_one
         advice = None
+        culprit = None
         if start.ignores_commits:
             advice = translatable(
                 "The consumer starts reading at an offset lower than the group's committed offset. Do not seek at startup unless you "
                 "want to reprocess records."
             )
         elif odd is not None:
-            text = joined((text, odd.description), " ")
+            culprit = self.culprit(reading, suspect)
+            text = joined((text, unusual_sentence(suspect, culprit)), " ")
             advice = HANDLE_BAD_RECORDS
         elif suspect.compression:
             text = joined((text, suspect.compression), " ")
@@ -120,7 +123,9 @@ class SameRecordsEachStart(RecordDiagnosis):
             reason = translatable("It keeps restarting, and does not get past offset {offset} of {partition}.")
             verdict = Verdict("stuck", reason.format(offset=start.offset, partition=partition))
         is_certain = is_frequent or odd is not None or is_crashing
-        self.report_at(reading, suspect, text, advice, is_warning=is_certain and not start.ignores_commits, verdict=verdict)
+        self.report_at(
+            reading, suspect, text, advice, is_warning=is_certain and not start.ignores_commits, verdict=verdict, culprit=culprit
+        )
 
     def _examine_group_ids(self, application: Application) -> None:
         """Detect an application that generates a new group id on every run."""

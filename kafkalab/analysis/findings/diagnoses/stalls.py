@@ -9,6 +9,7 @@ from kafkalab.analysis.applications.state import Consumer, Reading, Stoppage
 from kafkalab.analysis.applications.stoppages import SHUTDOWN_MS_MAX
 from kafkalab.analysis.applications.trend import Rates
 from kafkalab.analysis.applications.wording import format_duration
+from kafkalab.analysis.findings.culprits import unusual_sentence
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.suspects import (
     CHECK_CODEC,
@@ -63,7 +64,8 @@ class NoProgress(RecordDiagnosis):
         suspect = stoppage.suspect
         progress = suspect.progress
         offset = progress.first_offset if progress.may_be_at_first_record and not reading.is_shared else progress.done_offset
-        if suspect.is_adjacent:
+        culprit = self.culprit(reading, suspect)
+        if suspect.is_adjacent and culprit.is_unusual:
             observation = translatable("{client} has been stuck at offset {offset} of {partition} for {span}, with a lag of {lag:,} there.")
         elif consumer.pace.topics[reading.topic].is_commit:
             observation = translatable("{client} has committed no new offset for {partition} in {span}, and has a lag of {lag:,} there.")
@@ -79,7 +81,7 @@ class NoProgress(RecordDiagnosis):
             lag=progress.known_lag,
         )
         advice = None
-        if suspect.inspection.odd is not None:
+        if culprit.is_unusual:
             advice = HANDLE_BAD_RECORDS
         elif progress.is_off_by_one:
             advice = COMMIT_NEXT_OFFSET
@@ -94,8 +96,9 @@ class NoProgress(RecordDiagnosis):
             advice = _LIMIT_AND_RESET if is_committed else _LIMIT_THE_WAIT
         elif stoppage.polls is not None and advice is None:
             advice = _CHECK_COMMITS if stoppage.polls.is_polling else _FIND_BLOCKED_CALL
-        text = joined((observation, code, suspect.description or candidates, stoppage.assessment), " ")
-        self.report_at(reading, suspect, text, advice, is_warning=stoppage.is_certain_hang, offset=offset, held=held)
+        records = suspect.description if culprit.is_unusual else joined((candidates, unusual_sentence(suspect, culprit)), " ")
+        text = joined((observation, code, records, stoppage.assessment), " ")
+        self.report_at(reading, suspect, text, advice, is_warning=stoppage.is_certain_hang, culprit=culprit)
 
 
 def _candidates(consumer: Consumer, stoppage: Stoppage) -> str:
@@ -161,13 +164,15 @@ class StoppedConsuming(RecordDiagnosis):
         else:
             text = translatable("{client} is still running, but has stopped consuming {topic} in group {group}, where its lag is {lag:,}.")
         text = text.format(client=client_key(consumer.client), topic=reading.topic, group=reading.group, lag=consumer.lag_on(reading))
-        if cause := suspect.description or suspect.compression:
+        culprit = None if suspect.inspection.odd is None else self.culprit(reading, suspect)
+        unusual = "" if culprit is None else unusual_sentence(suspect, culprit)
+        if cause := unusual or suspect.compression:
             place = translatable("It stopped at offset {offset} of {partition}.")
             place = place.format(offset=suspect.progress.resume_offset, partition=partition_name(reading, suspect.progress))
             text = joined((text, place, cause), " ")
-            advice = HANDLE_BAD_RECORDS if suspect.description else CHECK_CODEC
+            advice = HANDLE_BAD_RECORDS if unusual else CHECK_CODEC
         # Even a consumer that has certainly stopped may have been closed on purpose, unless it stopped at an unusual record.
-        self.report_at(reading, suspect, joined((text, stoppage.doubt), " "), advice, is_warning=suspect.has_failed)
+        self.report_at(reading, suspect, joined((text, stoppage.doubt), " "), advice, is_warning=suspect.has_failed, culprit=culprit)
 
 
 class FallingBehind(OutcomeDiagnosis):

@@ -25,6 +25,7 @@ from kafkalab.ui.features.groups.skipping import Skip, plan_skip
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
+from kafkalab.ui.model.core.evidence import offsets_words
 from kafkalab.ui.shell.changes.members import RemoveMembersButton, advice_for
 from kafkalab.ui.shell.changes.parts import chooser, text_field
 from kafkalab.ui.shell.changes.query import Query
@@ -71,7 +72,7 @@ class SkipDialog(EmptyGroupDialog):
         self.record.setMinimumHeight(RECORD_HEIGHT)
         self.record.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
         self.record.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; }}')
-        guess = tr("This record is a guess: no exception or stack sample singles it out. Check it before you skip it.")
+        guess = _doubt_words(context.cluster, group_id, self._partition)
         self.guess = label(f"▲ {guess}", "warn", wrap=True)
         self.warning = label("", "warn", wrap=True)
         self.consent = QCheckBox(tr("Skip the earlier records too"))
@@ -291,6 +292,15 @@ def _is_singled_out(cluster: ClusterModel, group_id: str, partition: TopicPartit
     records = [exception.record for summary in summaries for exception in summary.exceptions if exception.may_be_cause]
     records += [summary.stack.record for summary in summaries if summary.stack is not None]
     return offset is not None and RecordPosition(*partition, offset) in records
+
+
+def _doubt_words(cluster: ClusterModel, group_id: str, partition: TopicPartition) -> str:
+    findings = (finding for problem in cluster.problems for finding in problem.findings if finding.group == group_id)
+    for offsets in (offsets for finding in findings for offsets in finding.candidates):
+        if (offsets.topic, offsets.partition) == partition:
+            text = tr("The consumer may have stopped at any of the offsets {offsets}. Check the record before you skip it.")
+            return text.format(offsets=offsets_words(offsets))
+    return tr("This record is a guess: no exception or stack sample singles it out. Check it before you skip it.")
 
 
 def _partitions_to_offer(cluster: ClusterModel, group_id: str, given: TopicPartition | None) -> list[TopicPartition]:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, PrintedException, StackSample
+from kafkalab.engine.common.texts import abridged
+from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, StackSample
 from kafkalab.ui.language import tr
 
 HEADLINE_MAX: Final = 120
@@ -13,9 +14,14 @@ Evidence = ExceptionSummary | StackSample
 
 
 def short_headline(exception: PrintedException) -> str:
-    """Return an exception's type, and the start of its message."""
-    headline = exception.headline
-    return headline if len(headline) <= HEADLINE_MAX else headline[: HEADLINE_MAX - 1] + "…"
+    """Return an exception's type, and the start and end of its message."""
+    return abridged(exception.headline, HEADLINE_MAX)
+
+
+def offsets_words(offsets: OffsetRange) -> str:
+    """Return a text such as ``10-13``."""
+    last = offsets.end_offset - 1
+    return str(last) if offsets.start_offset == last else f"{offsets.start_offset}-{last}"
 
 
 def exception_words(exception: PrintedException) -> str:

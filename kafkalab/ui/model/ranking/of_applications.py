@@ -13,6 +13,7 @@ from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
+from kafkalab.ui.model.core.evidence import offsets_words
 from kafkalab.ui.model.core.links import SCHEMAS, Link
 from kafkalab.ui.model.diagnoses.error_rules import advice_of, error_words
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
@@ -141,7 +142,7 @@ def _at_record_of_evidence(application: Application | None, problem: Problem) ->
     if (record := evidence.record) is not None:
         reads = () if application is None or application.summary is None else application.summary.reads
         group = first.group or next((each.group for each in reads if each.topic == record.topic), "")
-        first = replace(first, group=group, topic=record.topic, partition=record.partition, offset=record.offset)
+        first = replace(first, group=group, topic=record.topic, partition=record.partition, offset=record.offset, candidates=())
     elif not isinstance(evidence, StackSample) and evidence.matching:
         if RecordPosition(first.topic, first.partition, first.offset) != evidence.matching[0]:
             first = replace(first, offset=-1)
@@ -149,21 +150,23 @@ def _at_record_of_evidence(application: Application | None, problem: Problem) ->
 
 
 def _skipping(cluster: ClusterModel, problem: Problem, label: str) -> Sequence[NoticeAction]:
-    """Offer to skip the record at which work has stopped, unless the group is already past it."""
+    """Offer to skip the record at which work has stopped, unless the group is already past it. Of a range, the user chooses one."""
     finding = next(iter(problem.findings), None)
-    if finding is None or finding.offset < 0 or problem.rank is not Rank.ERROR or finding.group not in cluster.groups:
+    if finding is None or not finding.is_about_record or problem.rank is not Rank.ERROR or finding.group not in cluster.groups:
         return ()
+    offset = finding.offset if finding.offset >= 0 else None
+    partition = finding.candidates[0].partition if offset is None else finding.partition
+    last_offset = finding.candidates[0].end_offset - 1 if offset is None else offset
     places = cluster.groups[finding.group].partitions
-    if any(tp == (finding.topic, finding.partition) and place.committed > finding.offset for tp, place in places.items()):
+    if any(tp == (finding.topic, partition) and place.committed > last_offset for tp, place in places.items()):
         return ()
-    record = (finding.group, finding.topic, finding.partition, finding.offset)
-    return (NoticeAction(label, "skip", link_of(finding), record),)
+    return (NoticeAction(label, "skip", link_of(finding), (finding.group, finding.topic, partition, offset)),)
 
 
 def _skipping_in_range(cluster: ClusterModel, problem: Problem) -> Sequence[NoticeAction]:
-    """Let the user choose the record to skip, if a crash has left records uncommitted and nothing points to one of them."""
+    """Let the user choose the record to skip, if only the exception has a range, as in a recording from version 1.3."""
     exception = exception_of(problem)
-    if exception is None or exception.matching or any(finding.offset >= 0 for finding in problem.findings):
+    if exception is None or exception.matching or any(finding.is_about_record for finding in problem.findings):
         return ()
     crashes = (finding for finding in problem.findings if explains(finding.kind).at_exit == "crash" and finding.skipped is None)
     by_topic = {finding.topic: finding for finding in crashes if finding.group}
@@ -171,6 +174,13 @@ def _skipping_in_range(cluster: ClusterModel, problem: Problem) -> Sequence[Noti
         if (finding := by_topic.get(offsets.topic)) is not None:
             return (NoticeAction(tr("Skip and start…"), "skip", link_of(finding), (finding.group, offsets.topic, offsets.partition, None)),)
     return ()
+
+
+def _showing_candidates(cluster: ClusterModel, finding: Finding) -> Iterator[NoticeAction]:
+    for offsets in finding.candidates[:1]:
+        if cluster.partition(offsets.topic, offsets.partition) is not None:
+            label = tr("Show records {offsets}").format(offsets=offsets_words(offsets))
+            yield NoticeAction(label, "record", link_of(finding), (offsets.topic, offsets.partition, offsets.start_offset))
 
 
 def finding_actions(cluster: ClusterModel, finding: Finding) -> tuple[NoticeAction, ...]:
@@ -181,6 +191,7 @@ def finding_actions(cluster: ClusterModel, finding: Finding) -> tuple[NoticeActi
         actions.append(NoticeAction(tr_message(finding.action.title), "fix", link))
     if finding.offset >= 0 and cluster.partition(finding.topic, finding.partition) is not None:
         actions.append(NoticeAction(tr("Show record"), "record", link, (finding.topic, finding.partition, finding.offset)))
+    actions += _showing_candidates(cluster, finding)
     if finding.kind == _MISSPELLED and finding.topic in cluster.topics:
         actions.append(NoticeAction(tr("Show topic"), "record", link, (finding.topic,)))
     if finding.kind in _SCHEMA_KINDS and finding.subject and cluster.schema_registry is not None:

@@ -94,7 +94,9 @@ def _entry(cluster: ClusterModel, key: SkipKey, findings: Sequence[Finding]) -> 
 
 def _actions(cluster: ClusterModel, finding: Finding) -> Iterator[NoticeAction]:
     """Lead to the first skipped record, whereas the finding itself is about the latest."""
-    if finding.skipped is not None and finding.skipped.ranges:
+    if finding.candidates:
+        yield from (action for action in finding_actions(cluster, finding) if action.action == "record")
+    elif finding.skipped is not None and finding.skipped.ranges:
         first = finding.skipped.ranges[0]
         yield NoticeAction(tr("Show record"), "record", link_of(finding), (finding.topic, first.partition, first.start_offset))
     if (application := cluster.applications.get(cluster.owner_of(finding))) is not None:

@@ -89,12 +89,12 @@ class StateEpisode:
         if before is None and len(self.explanations) >= EXPLANATIONS_MAX:
             return
         record = None if before is None else record_of(before)
-        if record is not None and finding.offset < 0:
+        if record is not None and not finding.is_about_record:
             return
         # While a finding lasts, another record is a correction.
         if before is not None and record is not None and record != record_of(finding) and before.first_ms != finding.first_ms:
             self._keep_record(record)
-        if finding.is_warning or finding.offset >= 0:
+        if finding.is_warning or finding.is_about_record:
             is_downgraded = before is not None and before.is_warning and not finding.is_warning
             self.explanations[finding.key] = replace(finding, severity="warning") if is_downgraded else finding
 

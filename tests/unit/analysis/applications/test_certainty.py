@@ -6,6 +6,7 @@ from kafkalab.analysis.findings.diagnoses.membership import MaxPollInterval
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.levels import GroupOffsetKey, GroupOffsetLevel
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.starvation import StarvationBegan
@@ -31,7 +32,8 @@ def test_a_hang_on_one_partition_is_stuck_there(world, three, snapshot):
     assert world.run(60, first.process, second.process, third.receive) == ["ok", "stuck"]
     assert judgment(world) == ("stuck", True, "warning")
     finding = world.findings["no-progress"]
-    assert (finding.partition, finding.offset) == (2, 20)
+    assert finding.partition == 2
+    assert finding.candidates[0].holds(RecordPosition("orders", 2, 20))
     assert [world.summary.status_reason, finding.text] == snapshot
     assert world.run(1, third.commit) == ["ok"]
 
@@ -92,7 +94,8 @@ def test_the_oldest_uncommitted_record_is_named_and_not_the_lowest_partition(wor
     world.run(1, three[2].receive)
     world.run(30, *(log.receive for log in three))
     finding = world.findings["no-progress"]
-    assert (finding.partition, finding.offset) == (2, 20)
+    assert finding.partition == 2
+    assert finding.candidates[0].holds(RecordPosition("orders", 2, 20))
     assert finding.text == snapshot
 
 

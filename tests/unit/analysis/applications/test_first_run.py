@@ -54,7 +54,7 @@ def test_a_member_that_stops_fetching_at_its_first_records_is_possibly_stuck_the
     assert not new.summary.is_certain
     assert (new.summary.lag, new.summary.is_lag_known) == (0, False)
     finding = new.findings["no-progress"]
-    assert (finding.partition, finding.offset) == (0, 0)
+    assert finding.candidates[0][:3] == ("orders", 0, 0)
     assert [new.summary.status_reason, finding.text] == snapshot
 
 

@@ -15,6 +15,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.ledger_reports import LogPlace, WrittenRuns
 from kafkalab.engine.telemetry.rules import AppliedRule, RuleHit
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
@@ -34,7 +35,7 @@ def test_a_consumer_that_prefetches_while_it_hangs_is_stuck_until_it_commits(wor
     assert working.summary.lag == 80
     assert working.summary.is_certain
     assert working.findings["no-progress"].is_warning
-    assert working.findings["no-progress"].offset == 20
+    assert working.findings["no-progress"].candidates[0].holds(RecordPosition("orders", 0, 20))
     assert working.work(1) == ["ok"] and not working.findings
 
 
@@ -319,6 +320,7 @@ def test_a_reader_without_a_group_has_no_lag_once_it_has_finished(world, has_rea
     ],
 )
 def test_an_exit_at_a_record_that_is_already_committed(working, values, committed, delay_s, status, severity):
+    working.software = "apache-kafka-java"
     working.write(*values)
     working.fetch()
     working.commit(committed)

@@ -11,10 +11,12 @@ from kafkalab.analysis.findings.diagnoses.reading import BeganAtEnd
 from kafkalab.analysis.findings.diagnoses.share import LocksExpire, PoisonRecord
 from kafkalab.analysis.findings.examiner import Examiner
 from kafkalab.analysis.findings.skipped import RANGES_MAX, combined, with_skipped_words
+from kafkalab.analysis.output.text_reader import read_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, Setback
 from tests.support.clients.wire import fetch
+from tests.unit.analysis.applications.evidence.test_exceptions import Program
 from tests.unit.analysis.applications.world import GOOD, World
 from tests.unit.analysis.findings.scene import Scene
 from tests.unit.analysis.requests.rows import row_of
@@ -61,6 +63,25 @@ def test_each_record_that_is_given_up_is_kept(world, snapshot):
     (finding,) = found(world, "skipped-after-retries")
     assert finding.skipped.ranges == ((0, 0, 3), (0, 7, 8))
     assert str.__str__(with_skipped_words(finding).text) == snapshot
+
+
+@pytest.mark.parametrize(
+    ("log_line", "severity"), [("ERROR Attempt failed on orders-0@0", "hint"), ("ERROR Giving up on orders-0@0", "warning")]
+)
+def test_a_few_retries_are_a_warning_only_if_the_output_says_that_they_failed(world, log_line, severity):
+    program = Program(world)
+    world.run(1)
+    world.fetch()
+    now_ms = world.cluster.now_ms
+    retry = Retry(world.client_id, "billing", (1, 0.0, 1, 1), 6, now_ms - 9, now_ms, "")
+    world.cluster.applications.by_name["billing.py"].retries[Origin("orders", 0, 0)] = retry
+    world.commit()
+    world.run(2)
+    program.print(read_text(f"{log_line}\njava.io.IOException: refused\n\tat shop.Billing.charge(Billing.java:7)"))
+    world.run(2)
+    (finding,) = found(world, "skipped-after-retries")
+    assert finding.severity == severity
+    assert finding.skipped.records == 1
 
 
 def test_the_records_outlast_the_finding_and_join_later_ones(world):

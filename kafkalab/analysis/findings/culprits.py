@@ -1,0 +1,75 @@
+"""Chooses the record that a finding about a halted consumer names, or else the records among which it is.
+
+A position comes first. An unusual record is chosen only among those that the commits leave open, and never against an exception.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from kafkalab.analysis.applications.evidence.position import commits_each_record, includes, open_records
+from kafkalab.analysis.applications.evidence.relevance import stack_of
+from kafkalab.analysis.applications.state import Instance, Reading, Suspect
+from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition
+from kafkalab.engine.telemetry.identity import part_name
+
+
+class Culprit(NamedTuple):
+    record: RecordPosition | None = None
+    candidates: tuple[OffsetRange, ...] = ()
+    """Set if there is no single record. The suspect's partition comes first."""
+    is_unusual: bool = False
+    """Whether the record is the suspect's unusual one."""
+
+    @property
+    def first_range(self) -> OffsetRange | None:
+        if self.record is None:
+            return next(iter(self.candidates), None)
+        return OffsetRange(self.record.topic, self.record.partition, self.record.offset, self.record.offset + 1)
+
+
+def culprit_of(reading: Reading, suspect: Suspect, exception: ExceptionSummary | None) -> Culprit:
+    """Return where a consumer has halted in one topic.
+
+    :param exception: the exception that may have halted it.
+    """
+    progress = suspect.progress
+    instance = progress.client.instance
+    odd = None if suspect.inspection.odd is None else RecordPosition(reading.topic, progress.partition, suspect.inspection.odd.offset)
+    stack = stack_of(instance)
+    stated = (exception and exception.record) or (stack and stack.record)
+    if stated:
+        return Culprit(stated, is_unusual=stated == odd) if stated.topic == reading.topic else Culprit()
+    failed_ms = None if instance.is_alive else instance.last_ms
+    records = open_records(instance, failed_ms if exception is None else exception.last_ms)
+    if (only := records.only_record) is not None and only.topic == reading.topic:
+        return Culprit(only, is_unusual=only == odd)
+    if odd is not None and includes(records.likely, odd):
+        is_in_reach = suspect.is_adjacent or not commits_each_record(progress)
+        fits = is_in_reach if exception is None else exception.matching == (odd,)
+        if fits:
+            return Culprit(odd, is_unusual=True)
+    candidates = [offsets for offsets in records.possible if offsets.topic == reading.topic]
+    return Culprit(candidates=tuple(sorted(candidates, key=lambda offsets: offsets.partition != progress.partition)))
+
+
+def unusual_sentence(suspect: Suspect, culprit: Culprit) -> str:
+    """Describe the suspect's unusual record, unless the evidence rules it out."""
+    odd = suspect.inspection.odd
+    if odd is None or culprit.is_unusual:
+        return suspect.description
+    candidates = (offsets for offsets in culprit.candidates if offsets.partition == suspect.progress.partition)
+    if any(offsets.start_offset <= odd.offset < offsets.end_offset for offsets in candidates):
+        return joined((odd.description, translatable("That alone does not make it the cause.")), " ")
+    return ""
+
+
+def halting_exception(instance: Instance, summaries: Mapping[str, ApplicationSummary]) -> ExceptionSummary | None:
+    """Return an instance's latest exception, if it has done no work since."""
+    application = instance.application
+    summary = summaries.get(part_name(application.name, instance.service) if instance.service else application.name)
+    exceptions = () if summary is None else summary.exceptions
+    return next((each for each in exceptions if each.may_be_cause and (each.latest.key, instance) in application.exceptions), None)

@@ -1,0 +1,166 @@
+"""Tests that the position of a halted handler outranks the looks of a record."""
+
+import json
+
+import pytest
+
+from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
+from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
+from kafkalab.testing.report import application_lines
+from tests.unit.analysis.applications.evidence.test_exceptions import CHF, LINE, REFUSED, Program, orders
+from tests.unit.analysis.applications.world import BAD, GOOD, Log
+
+NO_EMAIL = PrintedException("KeyError", "'email'", "python", LINE)
+WITH_EMAIL = json.dumps({"amount": 1, "email": "a@example.com"}).encode()
+
+
+@pytest.fixture
+def program(working):
+    """It has handled and committed the offsets before 20."""
+    working.diagnoses.append(QuitsAfterBatch(working.cluster))
+    program = Program(working)
+    working.run(2)
+    return program
+
+
+def crash(program, values, commits, exception):
+    program.world.write(*values)
+    program.world.fetch()
+    for offset in commits:
+        program.world.commit(offset)
+    if exception is not None:
+        program.print(exception)
+    program.end(1)
+
+
+def named(world):
+    return {finding.offset for finding in world.findings.values() if finding.offset >= 0}
+
+
+def summary_text(world):
+    return "\n".join(application_lines([world.summary], list(world.findings.values())))
+
+
+@pytest.mark.parametrize(
+    ("software", "commits", "offsets", "matches"),
+    [
+        pytest.param("", [21], {20}, 1, id="the last record that was handed over"),
+        pytest.param("", [23], set(), 1, id="only in a batch"),
+        pytest.param("", [24], set(), 1, id="only in a whole batch"),
+        pytest.param("apache-kafka-java", [24], {20}, 1, id="Java commits its whole batch"),
+        pytest.param("apache-kafka-java", [23, 24], {23}, 0, id="a later record was committed alone"),
+    ],
+)
+def test_a_committed_record_that_fits_the_exception(working, program, software, commits, offsets, matches):
+    working.software = software
+    crash(program, [GOOD, WITH_EMAIL, WITH_EMAIL, WITH_EMAIL], commits, NO_EMAIL)
+    assert named(working) == offsets
+    assert len(working.summary.exceptions[0].matching) == matches
+
+
+def test_commits_choose_among_the_records_that_fit(working, program):
+    crash(program, [GOOD, WITH_EMAIL, WITH_EMAIL, GOOD], [21, 22, 23], NO_EMAIL)
+    assert named(working) == {23}
+    assert working.summary.exceptions[0].records == (RecordPosition("orders", 0, 23),)
+
+
+def test_an_unusual_record_is_not_named_against_the_exception(working, program):
+    crash(program, [GOOD, BAD, GOOD], [], REFUSED)
+    assert named(working) == set()
+    assert working.findings["quits-after-batch"].candidates == (OffsetRange("orders", 0, 20, 23),)
+
+
+def test_without_an_exception_an_unusual_record_is_chosen_from_the_range(working, program):
+    crash(program, [GOOD, BAD, GOOD], [], None)
+    assert named(working) == {21}
+
+
+def test_a_late_exception_corrects_the_finding(working, program):
+    working.write(BAD, GOOD)
+    working.fetch()
+    working.leave()
+    working.run(1)
+    assert named(working) == {20}
+    program.print(REFUSED)
+    program.end(1)
+    assert named(working) == set()
+
+
+def test_the_last_committed_record_stays_in_the_range(working, program):
+    crash(program, [GOOD, GOOD, GOOD], [21, 22], REFUSED)
+    assert working.findings["quits-after-batch"].candidates == (OffsetRange("orders", 0, 21, 23),)
+
+
+def test_a_crash_right_after_a_new_record_is_not_about_the_last_committed_one(working, program):
+    working.write(BAD)
+    working.fetch()
+    working.commit()
+    working.run(5)
+    crash(program, [GOOD], [], None)
+    assert named(working) == {21}
+    assert "crash-skips-record" not in working.findings
+
+
+def test_a_partition_that_was_committed_earlier_is_finished(world):
+    other = Log(world, "orders", 1)
+    world.join()
+    world.diagnoses.append(QuitsAfterBatch(world.cluster))
+    program = Program(world)
+    world.run(3, other.process)
+    world.run(3, world.process)
+    crash(program, [GOOD, GOOD], [7], REFUSED)
+    assert world.findings["quits-after-batch"].candidates == (OffsetRange("orders", 0, 6, 8),)
+
+
+@pytest.mark.parametrize(
+    ("value", "kind", "message", "fits"),
+    [
+        (b"{oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", False),
+        (b"oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", True),
+        (None, "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", False),
+        (None, "panic", "unexpected end of JSON input", True),
+        (b"{oops", "panic", "invalid character '<' looking for beginning of value", False),
+        (b"{oops", "panic", "invalid character 'o' looking for beginning of object key string", True),
+    ],
+)
+def test_a_record_must_fit_what_the_parser_says(working, program, value, kind, message, fits):
+    crash(program, [GOOD, value, GOOD], [], PrintedException(kind, message, "python", LINE))
+    assert named(working) == ({21} if fits else set())
+
+
+@pytest.mark.parametrize(("began_before_s", "is_cause"), [(12, False), (0, True)])
+def test_an_exception_that_recurred_during_progress_does_not_explain_a_hang(working, program, began_before_s, is_cause):
+    working.run(began_before_s, working.process, lambda: program.print(REFUSED))
+    working.run(40, working.receive, lambda: program.print(REFUSED))
+    assert working.summary.status == "stuck"
+    assert working.summary.exceptions[0].may_be_cause == is_cause
+
+
+@pytest.mark.parametrize("is_stalled", [True, False])
+def test_the_traceback_of_ctrl_c_locates_a_hang(working, program, is_stalled):
+    sample = StackSample(LINE, is_interruption=True)
+    working.run(40, working.receive if is_stalled else working.process)
+    working.event(StackSampled, node_id=-1, pid=4321, sample=sample)
+    program.end(130)
+    assert working.summary.stack == (sample if is_stalled else None)
+
+
+@pytest.mark.parametrize(
+    ("commits", "exception"),
+    [
+        pytest.param([21], CHF, id="read again"),
+        pytest.param([21, 22], CHF, id="skipped"),
+        pytest.param([21], REFUSED, id="range"),
+        pytest.param([21], CHF._replace(message="x" * 300 + " 'CHF' is the reason"), id="long message"),
+    ],
+)
+def test_the_summary_has_one_entry_for_a_crash(working, program, commits, exception, snapshot):
+    crash(program, orders("EUR", "CHF", "EUR"), commits, exception)
+    assert summary_text(working) == snapshot
+
+
+def test_the_summary_has_one_entry_for_a_hang(working, program, snapshot):
+    working.run(40, working.receive)
+    working.event(StackSampled, node_id=-1, pid=4321, sample=StackSample(LINE, "requests.post", RecordPosition("orders", 0, 23)))
+    working.run(1)
+    assert summary_text(working) == snapshot
