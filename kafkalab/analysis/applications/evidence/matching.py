@@ -116,9 +116,15 @@ def _quoted(text: str) -> list[str]:
     return [single or double for single, double in _QUOTED.findall(text)]
 
 
+def _is_about_null(exception: PrintedException) -> bool:
+    # A JSON parser lists null among the tokens that it expected.
+    text = f"{exception.type} {exception.message}"
+    return _NULL.search(text) is not None and _NOT_JSON.search(text) is None
+
+
 def _by_null_part(exception: PrintedException, fetched: Sequence[Contents], known: Sequence[Contents]) -> Match | None:
     """Find the only record whose key, value or header is null. That is just a clue, because the exception does not say what was null."""
-    if len(known) < 2 or not _NULL.search(f"{exception.type} {exception.message}"):
+    if len(known) < 2 or not _is_about_null(exception):
         return None
     statement = "" if exception.location is None else exception.location.statement
     code = f"{exception.text} {statement}".lower()
@@ -160,7 +166,7 @@ def _wanted_fields(exception: PrintedException) -> _Wanted | None:
     if _MISSING.search(f"{exception.type} {message}"):
         quoted = _quoted(message)
         return _Wanted(quoted[:1] or _WORD.findall(message), is_conclusive=bool(quoted), counts_null=not quoted)
-    if not _NULL.search(f"{exception.type} {message}"):
+    if not _is_about_null(exception):
         return None
     names = _NULL_EXPRESSION.findall(message)
     if member := _MEMBER_OF_NULL.search(message):

@@ -118,13 +118,14 @@ def test_a_partition_that_was_committed_earlier_is_finished(world):
         (b"{oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", False),
         (b"oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", True),
         (None, "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", False),
+        (None, "JsonParseException", "Unexpected character ('<' (code 60)): expected a value or token 'null'", False),
         (None, "panic", "unexpected end of JSON input", True),
         (b"{oops", "panic", "invalid character '<' looking for beginning of value", False),
         (b"{oops", "panic", "invalid character 'o' looking for beginning of object key string", True),
     ],
 )
 def test_a_record_must_fit_what_the_parser_says(working, program, value, kind, message, fits):
-    crash(program, [GOOD, value, GOOD], [], PrintedException(kind, message, "python", LINE))
+    crash(program, [GOOD, value, GOOD], [], PrintedException(kind, message, "python", LINE, text=message))
     assert named(working) == ({21} if fits else set())
 
 
