@@ -53,7 +53,7 @@ class Text:
 
     @property
     def id(self) -> str:
-        return hashlib.sha256(f"{self.source}\0{self.meaning}".encode()).hexdigest()[:6]
+        return hashlib.sha256(f"{self.source}\0{self.meaning}".encode()).hexdigest()[:10]
 
     def __str__(self) -> str:
         return f"{self.id} {self.source}".replace("\n", "\\n") + (f"   [{self.meaning}]" if self.meaning else "")
