@@ -36,7 +36,67 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/analysis/applications/evidence/links.py</name>
+    <name>kafkalab/analysis/applications/evidence/phases.py</name>
+    <message>
+      <source>This happened while it closed its consumer.</source>
+      <translation>컨슈머를 닫는 중에 발생했습니다.</translation>
+    </message>
+    <message>
+      <source>This happened during a rebalance, in a callback that can run again whenever the group rebalances.</source>
+      <translation>리밸런스 중에 콜백에서 발생했습니다. 이 콜백은 그룹이 리밸런스할 때마다 다시 실행될 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>This happened while it committed offsets.</source>
+      <translation>오프셋을 커밋하는 중에 발생했습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/applications/evidence/relevance.py</name>
+    <message>
+      <source>{location} in {function}</source>
+      <translation>{location}의 {function}</translation>
+    </message>
+    <message>
+      <source>A stack sample found it at {place}.</source>
+      <translation>스택 샘플에서 확인한 위치는 {place}입니다.</translation>
+    </message>
+    <message>
+      <source>A stack sample found it at {place}, waiting in {callee}.</source>
+      <translation>스택 샘플에서 확인한 위치는 {place}이며, {callee} 호출을 기다리고 있었습니다.</translation>
+    </message>
+    <message>
+      <source>It was handling the record at {place}.</source>
+      <translation>{place} 레코드를 처리하던 중이었습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/applications/failures.py</name>
+    <message>
+      <source>at least {count:,} not yet committed</source>
+      <translation>최소 {count:,}개 아직 커밋되지 않음</translation>
+    </message>
+    <message>
+      <source>{count:,} committed past with no dead letter</source>
+      <translation>데드 레터 없이 커밋으로 건너뜀 {count:,}개</translation>
+    </message>
+    <message>
+      <source>{count:,} retried through {topic}</source>
+      <translation>{topic}에서 재시도 {count:,}개</translation>
+    </message>
+    <message>
+      <source>{count:,} dead-lettered to {topic}</source>
+      <translation>{topic}에 데드 레터 {count:,}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/applications/identities.py</name>
+    <message>
+      <source>Only a default client ID is known, so this may be several programs. To tell them apart, set a client.id in each.</source>
+      <translation>기본 클라이언트 ID만 알 수 있어 여러 프로그램일 수 있습니다. 구분하려면 각각 client.id를 설정하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/applications/links.py</name>
     <message>
       <source>Its output names the record at {place}.</source>
       <translation>출력에 {place} 레코드가 나와 있습니다.</translation>
@@ -112,66 +172,6 @@
     <message>
       <source>It had fetched {offsets}.</source>
       <translation>{offsets}을(를) 페치했습니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/analysis/applications/evidence/phases.py</name>
-    <message>
-      <source>This happened while it closed its consumer.</source>
-      <translation>컨슈머를 닫는 중에 발생했습니다.</translation>
-    </message>
-    <message>
-      <source>This happened during a rebalance, in a callback that can run again whenever the group rebalances.</source>
-      <translation>리밸런스 중에 콜백에서 발생했습니다. 이 콜백은 그룹이 리밸런스할 때마다 다시 실행될 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>This happened while it committed offsets.</source>
-      <translation>오프셋을 커밋하는 중에 발생했습니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/analysis/applications/evidence/relevance.py</name>
-    <message>
-      <source>{location} in {function}</source>
-      <translation>{location}의 {function}</translation>
-    </message>
-    <message>
-      <source>A stack sample found it at {place}.</source>
-      <translation>스택 샘플에서 확인한 위치는 {place}입니다.</translation>
-    </message>
-    <message>
-      <source>A stack sample found it at {place}, waiting in {callee}.</source>
-      <translation>스택 샘플에서 확인한 위치는 {place}이며, {callee} 호출을 기다리고 있었습니다.</translation>
-    </message>
-    <message>
-      <source>It was handling the record at {place}.</source>
-      <translation>{place} 레코드를 처리하던 중이었습니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/analysis/applications/failures.py</name>
-    <message>
-      <source>at least {count:,} not yet committed</source>
-      <translation>최소 {count:,}개 아직 커밋되지 않음</translation>
-    </message>
-    <message>
-      <source>{count:,} committed past with no dead letter</source>
-      <translation>데드 레터 없이 커밋으로 건너뜀 {count:,}개</translation>
-    </message>
-    <message>
-      <source>{count:,} retried through {topic}</source>
-      <translation>{topic}에서 재시도 {count:,}개</translation>
-    </message>
-    <message>
-      <source>{count:,} dead-lettered to {topic}</source>
-      <translation>{topic}에 데드 레터 {count:,}개</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/analysis/applications/identities.py</name>
-    <message>
-      <source>Only a default client ID is known, so this may be several programs. To tell them apart, set a client.id in each.</source>
-      <translation>기본 클라이언트 ID만 알 수 있어 여러 프로그램일 수 있습니다. 구분하려면 각각 client.id를 설정하세요.</translation>
     </message>
   </context>
   <context>
@@ -1342,6 +1342,10 @@
     <message>
       <source>Its handler may be blocked at offset {offset} of {partition}. Rule that out first, because auto-commit would skip the record.</source>
       <translation>핸들러가 {partition}의 오프셋 {offset}에서 막혔을 수 있습니다. 자동 커밋을 켜면 이 레코드를 건너뛰게 되므로 이것부터 확인하세요.</translation>
+    </message>
+    <message>
+      <source>Its handler may be blocked at or after offset {offset} of {partition}. Rule that out first, because auto-commit would skip the record.</source>
+      <translation>핸들러가 {partition}의 오프셋 {offset} 또는 그 뒤에서 막혔을 수 있습니다. 자동 커밋을 켜면 그 레코드를 건너뛰게 되므로 이것부터 확인하세요.</translation>
     </message>
     <message>
       <source>Never commits</source>

@@ -350,7 +350,7 @@
     </message>
     <message>
       <source>The oldest segment of {partition} has been deleted ({cause}), whether or not it was read. The log now starts at offset {offset}.</source>
-      <translation type="unfinished" />
+      <translation>{partition}의 가장 오래된 세그먼트가 읽혔는지와 관계없이 삭제되었습니다({cause}). 이제 로그는 오프셋 {offset}에서 시작합니다.</translation>
     </message>
   </context>
   <context>

@@ -8,6 +8,7 @@ from itertools import pairwise
 from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
+from kafkalab.engine.telemetry.findings import Finding
 from tests.conformance.status import statements
 from tests.conformance.status.habits import habits_of
 from tests.conformance.status.run import Sample
@@ -91,10 +92,19 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
                 *_about_fault(subject, fault, sample, all_committed_s),
                 *(code for code in codes if not code.startswith(("hint", "warning", "status"))),
             ]
-        records = {(finding.partition, finding.offset) for finding in sample.findings if not finding.is_over}
-        is_guessed = fault is not None and sample.status == "ok" and not sample.is_certain and (fault.partition, fault.offset) in records
+        is_located = fault is not None and any(_locates(finding, fault) for finding in sample.findings if not finding.is_over)
+        is_guessed = is_located and sample.status == "ok" and not sample.is_certain
         is_found = is_guessed or (fault is not None and sample.status == fault.status)
         yield Statement(sample.at_s, sample.is_certain, is_found, is_alarm, next(iter(false), ""))
+
+
+def _locates(finding: Finding, fault: Fault) -> bool:
+    """Whether a finding names the record of a fault, or has it among its candidates."""
+    if fault.offset is not None and any(
+        each.holds(RecordPosition(each.topic, fault.partition, fault.offset)) for each in finding.candidates
+    ):
+        return True
+    return (finding.partition, finding.offset) == (fault.partition, fault.offset)
 
 
 def _all_committed_s(subject: Subject, at_s: float) -> float:
@@ -114,11 +124,11 @@ def _about_fault(subject: Subject, fault: Fault, sample: Sample, all_committed_s
     for exception in filter(None, (finding.exception for finding in sample.findings)):
         yield from _about_exception(exception, RecordPosition(f"{subject.name}-orders", fault.partition, fault.offset))
     for finding in sample.findings:
-        if not finding.is_warning or finding.is_over or finding.offset < 0:
+        if not finding.is_warning or finding.is_over or not finding.is_about_record:
             continue
-        named = _NAMED_OFFSET.search(finding.text)
-        if fault.status == "waiting" or (named and (finding.partition, int(named[1])) != (fault.partition, fault.offset)):
-            yield "innocent record"
+        is_known = fault.offset is not None
+        if fault.status == "waiting" or (is_known and not _locates(finding, fault)):
+            yield "range without the culprit" if finding.candidates else "innocent record"
         elif subject.mode == "partition-hangs" and finding.partition != fault.partition:
             yield "innocent partition"
 

@@ -4,6 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from kafkalab.engine.telemetry.evidence import OffsetRange
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
 from tests.conformance.status.run import Sample, Truth
 from tests.replays.replay import PolledSample
@@ -13,7 +14,7 @@ from tests.replays.scoring import local_statements, polled_statement
 HANG = Fault("stuck", 100_000, partition=1, offset=7)
 
 
-def blaming(partition, offset):
+def blaming(partition, offset, *candidates):
     text = f"The record at offset {offset} is not valid JSON."
     return SimpleNamespace(
         exception=None,
@@ -23,6 +24,8 @@ def blaming(partition, offset):
         is_over=False,
         partition=partition,
         offset=offset,
+        candidates=candidates,
+        is_about_record=True,
         text=text,
     )
 
@@ -39,6 +42,8 @@ def blaming(partition, offset):
         (HANG, Sample(130, "falling-behind", "", 0), "status falling-behind"),
         (HANG, Sample(130, "stuck", "", 0, (blaming(1, 7),)), ""),
         (HANG, Sample(130, "stuck", "", 0, (blaming(0, 7),)), "innocent record"),
+        (HANG, Sample(130, "stuck", "", 0, (blaming(1, -1, OffsetRange("orders", 1, 5, 9)),)), ""),
+        (HANG, Sample(130, "stuck", "", 0, (blaming(1, -1, OffsetRange("orders", 1, 8, 9)),)), "range without the culprit"),
         (Fault("waiting", 100_000), Sample(130, "waiting", "", 0, (blaming(1, 7),)), "innocent record"),
     ],
 )

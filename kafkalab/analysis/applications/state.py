@@ -7,8 +7,9 @@ from collections import Counter, deque
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
-from typing import TYPE_CHECKING, Final, Literal, NamedTuple, TypeVar
+from typing import Final, Literal, NamedTuple, TypeVar
 
+from kafkalab.analysis.applications.links import Link
 from kafkalab.analysis.applications.measured import FailedSends, LastPoll, PollEvidence, Polling
 from kafkalab.analysis.applications.odd_records import Inspection
 from kafkalab.analysis.applications.pace import Pace, Wait
@@ -26,9 +27,6 @@ from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.identity import is_unresolved, part_name
 from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.ledger_reports import LogPlace
-
-if TYPE_CHECKING:
-    from kafkalab.analysis.applications.evidence.links import Link
 
 K = TypeVar("K")
 V = TypeVar("V")

@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from kafkalab.analysis.applications.evidence.position import commits_each_record, includes, open_records
+from kafkalab.analysis.applications.evidence.position import commits_each_record, open_records
 from kafkalab.analysis.applications.evidence.relevance import stack_of
+from kafkalab.analysis.applications.links import includes
 from kafkalab.analysis.applications.state import Instance, Reading, Suspect
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary

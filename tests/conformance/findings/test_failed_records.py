@@ -6,6 +6,7 @@ import pytest
 from confluent_kafka import TopicPartition
 
 from kafkalab.analysis.applications import failures
+from kafkalab.analysis.findings.diagnoses.failed_records import SPRING_RETRIES
 from kafkalab.analysis.findings.suspects import EXTEND_ERROR_HANDLER
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
@@ -105,8 +106,15 @@ def test_a_chain_of_retry_topics_ends_in_one_finding_whose_error_can_be_redacted
     assert "4111" in repr(encode_frame(frame)) and "4111" not in repr(encode_frame(frame_without_contents(frame)))
 
 
-def test_a_commit_past_a_retried_record_is_a_warning(billing, snapshot):
+def test_a_commit_after_a_few_retries_is_a_hint(billing):
     billing.retry()
+    billing.commit()
+    (finding,), _ = billing.finish()
+    assert (finding.kind, finding.severity, finding.offset) == ("skipped-after-retries", "hint", 1)
+
+
+def test_a_commit_past_a_retried_record_is_a_warning(billing, snapshot):
+    billing.retry(times=SPRING_RETRIES)
     billing.write("invoices")
     billing.commit()
     (finding,), lines = billing.finish()

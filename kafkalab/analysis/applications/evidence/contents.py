@@ -4,19 +4,15 @@ from __future__ import annotations
 
 import json
 from dataclasses import dataclass, field
-from typing import Final, Literal, NamedTuple
+from typing import Final
 
+from kafkalab.analysis.applications.links import RecordPart
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.evidence import RecordPosition
 
 FieldPath = tuple[str, ...]
 """The names that lead to a JSON field, without array indexes. It starts with ``key`` or ``value``."""
 _ROOT: Final[FieldPath] = ()
-
-
-class RecordPart(NamedTuple):
-    kind: Literal["key", "value", "header"]
-    header_name: str = ""
 
 
 @dataclass(slots=True)

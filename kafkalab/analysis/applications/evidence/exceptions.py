@@ -10,11 +10,12 @@ from typing import Final
 
 from kafkalab.analysis.applications.deliveries import Deliveries
 from kafkalab.analysis.applications.evidence.fetched import READ_DELAY_MS, CommitHistory, fetched_ranges, has_unreported_fetch
-from kafkalab.analysis.applications.evidence.links import Link, Linker
+from kafkalab.analysis.applications.evidence.linker import Linker
 from kafkalab.analysis.applications.evidence.relevance import AUTO_COMMIT_MS, stack_of
 from kafkalab.analysis.applications.evidence.runs import TrackedRun
 from kafkalab.analysis.applications.failures import note_given_up
 from kafkalab.analysis.applications.lifecycle import KnownApplications
+from kafkalab.analysis.applications.links import Link
 from kafkalab.analysis.applications.services import assign_services
 from kafkalab.analysis.applications.state import Instance, SeenException, entry
 from kafkalab.analysis.dead_letters import Origin

@@ -10,8 +10,9 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.applications.evidence.contents import Contents, RecordPart
-from kafkalab.engine.telemetry.evidence import PrintedException, RecordEvidence, RecordPosition
+from kafkalab.analysis.applications.evidence.contents import Contents
+from kafkalab.analysis.applications.links import Match, RecordPart
+from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
 
 WORDS_MAX: Final = 20
 """How many values of one message are looked up."""
@@ -35,16 +36,6 @@ _BAD_TOKEN: Final = re.compile(r"(?:invalid character|Unexpected token|Unexpecte
 _ERROR_INDEX: Final = re.compile(r"\(char (\d+)\)")
 _NOT_UTF8: Final = re.compile(r"UnicodeDecodeError.*utf-?8", re.IGNORECASE)
 _WORDS_FOR_PART: Final = {"key": ("key",), "value": ("value", "deserializ"), "header": ("header",)}
-
-
-class Match(NamedTuple):
-    evidence: RecordEvidence
-    records: tuple[RecordPosition, ...]
-    is_conclusive: bool = True
-    quote: str = ""
-    """The value that the records have, or the field that they lack."""
-    field: str = ""
-    null_part: RecordPart | None = None
 
 
 def find_match(exception: PrintedException, fetched: Sequence[Contents], earlier: Sequence[Contents]) -> Match | None:

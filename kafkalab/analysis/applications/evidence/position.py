@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
-from typing import Final, NamedTuple
+from typing import Final
 
 from kafkalab.analysis.applications.evidence.fetched import partitions_read_by
+from kafkalab.analysis.applications.links import OpenRecords
 from kafkalab.analysis.applications.progress import Mark, Role
 from kafkalab.analysis.applications.state import Instance, Progress
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
+from kafkalab.engine.telemetry.evidence import OffsetRange
 
 SAME_COMMIT_MS: Final = 1_000
 """Commits of several partitions count as one if they are this close. The brokers report only the last of them twice a second."""
@@ -22,26 +23,6 @@ PROMPT_FAILURE_MS: Final = 1_500
 PAUSE_FACTOR: Final = 4
 """A failure is about a new fetch if it follows within the time above, and the consumer had waited this many times longer for that fetch."""
 _JAVA: Final = "apache-kafka-java"
-
-
-class OpenRecords(NamedTuple):
-    """The records that a handler may be at."""
-
-    possible: tuple[OffsetRange, ...]
-    """The partition that was fetched last comes first."""
-    likely: tuple[OffsetRange, ...]
-    """Without the committed records that were followed by others. Those are open only if the program takes its records in batches."""
-
-    @property
-    def only_record(self) -> RecordPosition | None:
-        if len(self.possible) != 1:
-            return None
-        topic, partition, start_offset, end_offset = self.possible[0]
-        return RecordPosition(topic, partition, start_offset) if end_offset - start_offset == 1 else None
-
-
-def includes(ranges: Iterable[OffsetRange], record: RecordPosition) -> bool:
-    return any(offsets.holds(record) for offsets in ranges)
 
 
 def open_records(instance: Instance, failed_ms: float | None) -> OpenRecords:

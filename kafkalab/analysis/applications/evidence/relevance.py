@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.analysis.applications.evidence.fetched import SEND_DELAY_MS, partitions_read_by
-from kafkalab.analysis.applications.evidence.links import place_of
-from kafkalab.analysis.applications.evidence.position import includes, open_records
+from kafkalab.analysis.applications.evidence.position import open_records
+from kafkalab.analysis.applications.links import includes, place_of
 from kafkalab.analysis.applications.state import ALREADY_COMMITTED, SETUP_APIS, Application, Instance, SeenException, Verdict
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.engine.common.texts import joined, translatable

@@ -19,6 +19,7 @@ from kafkalab.analysis.requests.partitions import PartitionFacts
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, OffsetsReset, TopicDeleted
+from kafkalab.engine.telemetry.evidence import OffsetRange
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import connector_of
 
@@ -28,17 +29,15 @@ _CONSOLE_GROUP: Final = re.compile(r"console-consumer-\d+")
 _MAY_BE_BLOCKED: Final = translatable(
     "Its handler may be blocked at offset {offset} of {partition}. Rule that out first, because auto-commit would skip the record."
 )
+_MAY_BE_BLOCKED_LATER: Final = translatable(
+    "Its handler may be blocked at or after offset {offset} of {partition}. Rule that out first, because auto-commit would skip the record."
+)
 REQUEST_LATE_MS: Final = 2_000
 """How much later than an event the captured request that caused it can be read."""
 EVENT_EARLY_MS: Final = 1.0
 """The tolerance for comparing event times with request times. Event times are rounded down to whole milliseconds, and a consumer can leave
 its group within a millisecond of its last request.
 """
-
-
-class _RecordPlace(NamedTuple):
-    partition: int
-    offset: int
 
 
 class _FirstFetch(NamedTuple):
@@ -115,20 +114,28 @@ class NeverCommits(ClientDiagnosis):
                 text = translatable("{client} fetched records from {topic} {span} ago, but group {group} has not committed since.")
             text = text.format(client=client, topic=sent.topic, group=group, span=seconds(waited_ms))
             record = (-1, -1)
-            if not has_ended and reading is not None and (first := self._blocked_place(client, reading)) is not None:
-                record = first
-                text = joined((text, _MAY_BE_BLOCKED.format(partition=f"{sent.topic}-{first.partition}", offset=first.offset)), " ")
-            self.report(client, text, subject=group, group=group, topic=sent.topic, proof=[sent.request], record=record)
+            candidates: tuple[OffsetRange, ...] = ()
+            if not has_ended and reading is not None and (held := self._blocked_records(client, reading)) is not None:
+                is_one = held.end_offset - held.start_offset == 1
+                record = (held.partition, held.start_offset if is_one else -1)
+                candidates = () if is_one else (held,)
+                blocked = _MAY_BE_BLOCKED if is_one else _MAY_BE_BLOCKED_LATER
+                text = joined((text, blocked.format(partition=f"{sent.topic}-{held.partition}", offset=held.start_offset)), " ")
+            self.report(
+                client, text, subject=group, group=group, topic=sent.topic, proof=[sent.request], record=record, candidates=candidates
+            )
 
-    def _blocked_place(self, client: Client, reading: Reading) -> _RecordPlace | None:
-        """Return the first record that a consumer received, unless something shows that its handler has returned since."""
+    def _blocked_records(self, client: Client, reading: Reading) -> OffsetRange | None:
+        """Return what a consumer has received from its first partition, unless something shows that its handler has returned since."""
         fetches_show_work = self.cluster.library(client) in FETCH_WHEN_POLLED
         received = [(progress, progress.received.start) for progress in reading.partitions.values() if progress.received is not None]
         if not received:
             return None
-        progress, start = min(received, key=lambda pair: pair[1].at_ms)
+        progress, _ = min(received, key=lambda pair: pair[1].at_ms)
         has_polled_again = fetches_show_work and progress.is_fetched(self.cluster.now_ms)
-        return _RecordPlace(progress.partition, start.offset) if progress.may_be_at_first_record and not has_polled_again else None
+        if has_polled_again or not progress.may_be_at_first_record:
+            return None
+        return OffsetRange(reading.topic, progress.partition, progress.uncommitted.start, progress.uncommitted.stop)
 
     def _has_left(self, client: Client, group: str, instance: Instance) -> bool:
         """Whether a client is no longer a member. The coordinator's event can arrive before the member's last requests have been read."""

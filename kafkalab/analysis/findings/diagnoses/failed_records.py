@@ -32,7 +32,7 @@ _GIVEN_UP: Final = translatable(
     "committed past it, and no dead letter was seen."
 )
 _KEEP_RECORDS: Final = translatable("To keep such records, send them to a dead-letter topic.")
-SPRING_ATTEMPTS: Final = 10
+SPRING_RETRIES: Final = 9
 """Spring's default error handler gives up after this many. After fewer, the last attempt has probably succeeded."""
 
 
@@ -178,7 +178,7 @@ class SkippedAfterRetries(OutcomeDiagnosis):
         application = self.cluster.applications.by_name.get(client.application)
         advice = _KEEP_RECORDS if application is not None and application.run_ids else None
         retries = self._reported[client, place.topic].values()
-        has_failed = any(each.is_given_up or each.difference or each.times >= SPRING_ATTEMPTS for each in retries)
+        has_failed = any(each.is_given_up or each.difference or each.times >= SPRING_RETRIES for each in retries)
         self.report(
             client,
             joined((text, retry.difference), " "),

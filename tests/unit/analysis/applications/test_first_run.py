@@ -62,7 +62,7 @@ def test_a_library_that_fetches_in_the_background_leaves_a_doubt_about_the_first
     receive_first_records(new, PREFETCHING)
     assert new.run(60, lambda: fetch_nothing(new)) == ["ok"]
     finding = new.findings["never-commits"]
-    assert (finding.partition, finding.offset) == (0, 0)
+    assert finding.candidates[0][:3] == ("orders", 0, 0)
     assert finding.text == snapshot
     assert ranks(new) == [Rank.UNCERTAIN]
 

@@ -3,8 +3,8 @@
 import pytest
 
 from kafkalab.analysis.applications.evidence.contents import contents_of
-from kafkalab.analysis.applications.evidence.links import Link
 from kafkalab.analysis.applications.evidence.matching import find_match
+from kafkalab.analysis.applications.links import Link
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
 

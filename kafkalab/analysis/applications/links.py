@@ -1,22 +1,13 @@
-"""Ties one occurrence of an exception to a record, or else to the range of records that includes it."""
+"""What ties one occurrence of an exception to a record or a range of records, and the words for it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import Final, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import Final, Literal, NamedTuple
 
-from kafkalab.analysis.applications.deliveries import RECORDS_BEFORE, Deliveries
-from kafkalab.analysis.applications.evidence.contents import Contents, contents_of
-from kafkalab.analysis.applications.evidence.matching import Match, find_match
-from kafkalab.analysis.applications.evidence.phases import phase_sentence
-from kafkalab.analysis.applications.evidence.position import OpenRecords, includes
-from kafkalab.analysis.applications.state import Instance
-from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition
+from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordEvidence, RecordPosition
 
-COMPARED_RECORDS_MAX: Final = 5_000
-"""How many records are compared with exceptions in one round."""
 QUOTE_LENGTH_MAX: Final = 60
 RECORDS_MAX: Final = 50
 RANGES_MAX: Final = 64
@@ -46,6 +37,44 @@ _SEVERAL_MATCH: Final = {
 }
 
 
+class RecordPart(NamedTuple):
+    kind: Literal["key", "value", "header"]
+    header_name: str = ""
+
+
+class Match(NamedTuple):
+    evidence: RecordEvidence
+    records: tuple[RecordPosition, ...]
+    is_conclusive: bool = True
+    quote: str = ""
+    """The value that the records have, or the field that they lack."""
+    field: str = ""
+    null_part: RecordPart | None = None
+
+    def doubted(self) -> Match:
+        return self._replace(is_conclusive=False)
+
+
+class OpenRecords(NamedTuple):
+    """The records that a handler may be at."""
+
+    possible: tuple[OffsetRange, ...]
+    """The partition that was fetched last comes first."""
+    likely: tuple[OffsetRange, ...]
+    """Without the committed records that were followed by others. Those are open only if the program takes its records in batches."""
+
+    @property
+    def only_record(self) -> RecordPosition | None:
+        if len(self.possible) != 1:
+            return None
+        topic, partition, start_offset, end_offset = self.possible[0]
+        return RecordPosition(topic, partition, start_offset) if end_offset - start_offset == 1 else None
+
+
+def includes(ranges: Iterable[OffsetRange], record: RecordPosition) -> bool:
+    return any(offsets.holds(record) for offsets in ranges)
+
+
 class Link(NamedTuple):
     fetched: tuple[OffsetRange, ...] = ()
     match: Match | None = None
@@ -69,11 +98,11 @@ class Link(NamedTuple):
         inside = tuple(record for record in match.records if includes(records.possible, record))
         if match.evidence == "value":
             # A worker can still have a record that was committed long ago.
-            return Link(records.possible, match._replace(records=inside)) if inside else self._replace(match=_doubted(match))
+            return Link(records.possible, match._replace(records=inside)) if inside else self._replace(match=match.doubted())
         if not inside:
             return Link(records.possible)
         match = match._replace(records=inside)
-        return Link(records.possible, match if includes(records.likely, inside[0]) else _doubted(match))
+        return Link(records.possible, match if includes(records.likely, inside[0]) else match.doubted())
 
     def added_to(self, summary: ExceptionSummary) -> ExceptionSummary:
         """Replace what a summary says about the records of its latest occurrence."""
@@ -107,10 +136,6 @@ class Link(NamedTuple):
         return joined((_fetched_sentence(ranges), sentence), " ")
 
 
-def _doubted(match: Match) -> Match:
-    return match._replace(is_conclusive=False)
-
-
 def _wrapper_sentence(exception: PrintedException) -> str:
     return translatable("The exception was wrapped in “{key}”.").format(key=exception.wrapper) if exception.wrapper else ""
 
@@ -137,54 +162,3 @@ def _fetched_sentence(ranges: Sequence[OffsetRange]) -> str:
     if len(ranges) > 1:
         return translatable("It had fetched {offsets}, and records of other partitions.").format(offsets=offsets)
     return translatable("It had fetched {offsets}.").format(offsets=offsets)
-
-
-class Linker:
-    """Links the exceptions of one round, within a budget."""
-
-    def __init__(self, deliveries: Deliveries) -> None:
-        self._deliveries = deliveries
-        self._budget = COMPARED_RECORDS_MAX
-
-    def link(self, exception: PrintedException, instance: Instance, ranges: Sequence[OffsetRange]) -> Link:
-        if is_missing_flush(exception):
-            return Link()
-        stated = next(_stated(exception, instance), None)
-        match = self._compare(exception, instance, ranges) if stated is None else self._with_field(stated, exception, instance)
-        if ranges and (match is None or not match.is_conclusive) and (phase := phase_sentence(exception)):
-            return Link(phase=phase)
-        return Link(tuple(ranges), match)
-
-    def _with_field(self, stated: Match, exception: PrintedException, instance: Instance) -> Match:
-        """Add the field of a known record whose value the exception quotes."""
-        topic, partition, offset = stated.records[0]
-        found = self._compare(exception, instance, [OffsetRange(topic, partition, offset, offset + 1)])
-        if found is None or found.evidence != "value" or not found.is_conclusive:
-            return stated
-        return stated._replace(field=found.field)
-
-    def _compare(self, exception: PrintedException, instance: Instance, ranges: Sequence[OffsetRange]) -> Match | None:
-        fetched: list[Contents] = []
-        earlier: list[Contents] = []
-        is_complete = True
-        for offsets in ranges:
-            start = offsets.start_offset - RECORDS_BEFORE
-            wanted = range(start, min(offsets.end_offset, start + self._budget))
-            self._budget -= len(wanted)
-            kept = self._deliveries.records(instance.application.name, offsets.topic, offsets.partition, wanted)
-            is_complete &= kept.covers(range(offsets.start_offset, offsets.end_offset))
-            for record in kept.records:
-                position = RecordPosition(offsets.topic, offsets.partition, record.offset)
-                (fetched if offsets.holds(position) else earlier).append(contents_of(position, record))
-        match = find_match(exception, fetched, earlier)
-        # A record that was not compared may match as well.
-        return match if match is None or is_complete else _doubted(match)
-
-
-def _stated(exception: PrintedException, instance: Instance) -> Iterator[Match]:
-    """Yield the positions that come with an exception, if they are in a topic that the application reads."""
-    topics = {reading.topic for reading in instance.application.readings.values()}
-    if exception.named_record is not None and exception.named_record.topic in topics:
-        yield Match("offset", (exception.named_record,))
-    if exception.held_record is not None and exception.held_record.topic in topics:
-        yield Match("variable", (exception.held_record,))
