@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+import time
 from contextlib import closing
 from itertools import product
 from typing import NamedTuple
@@ -20,6 +21,8 @@ pytestmark = pytest.mark.timeout(1800)
 
 RECORDS = 12
 AT_ONCE = 4
+WATCHED_S = 25
+"""Longer than it takes to call a consumer stuck."""
 SERVICES = {
     "confluent-kafka": "crashing-python",
     "kafka-python": "crashing-python",
@@ -67,15 +70,15 @@ def rows():
             yield pytest.param(library, commits, marks=[*marks, pytest.mark.needs_java] if library == "spring" else marks)
 
 
-def start(lab, runs, library, commits, cell, directory):
+def start(lab, runs, library, commits, values, directory, **variables):
     toolchain = TOOLCHAINS[SERVICES[library]]
     topic = directory.name
     lab.create_topic(topic, 1)
-    for value in cell.values():
+    for value in values:
         lab.produce(topic, value)
     directory.mkdir()
     file = shutil.copy(program(SERVICES[library]), directory / toolchain.installed_as.format(name=topic))
-    environment = dict(os.environ)
+    environment = os.environ | variables
     if toolchain.search_path is not None:
         variable, path = toolchain.search_path
         environment[variable] = str(build(SERVICES[library]) / path)
@@ -111,7 +114,9 @@ def test_the_culprit_is_named_or_in_the_range(library, commits, tmp_path):
         lab.capture()
         topics = list(table)
         for first in range(0, len(topics), AT_ONCE):
-            run_ids = {each: start(lab, runs, library, commits, table[each], tmp_path / each) for each in topics[first : first + AT_ONCE]}
+            run_ids = {
+                each: start(lab, runs, library, commits, table[each].values(), tmp_path / each) for each in topics[first : first + AT_ONCE]
+            }
             summaries |= {topic: after_crash(lab, run_id) for topic, run_id in run_ids.items()}
     wrong = {}
     named_count = 0
@@ -127,3 +132,36 @@ def test_the_culprit_is_named_or_in_the_range(library, commits, tmp_path):
             wrong[cell] = f"the record is not named, although the exception quotes it:\n{summaries[topic]}"
     print(f"{library}, {commits}: one record is named in {named_count} of {len(table)} crashes")  # noqa: T201
     assert not wrong, "\n\n".join(f"{cell}: {problem}" for cell, problem in wrong.items())
+
+
+@pytest.mark.oracle
+@pytest.mark.parametrize("library", [pytest.param(name, marks=[pytest.mark.needs_java] * (name == "spring")) for name in COMMITS])
+def test_a_program_that_handles_unusual_records_gets_no_warning(library, tmp_path):
+    """Each unusual record follows an ordinary one, and a malformed one is the last that arrives."""
+    ordinary = json.dumps({"customer": 1, "currency": "EUR"})
+    unusual = [*map(json.dumps, CULPRITS.values()), *DECOYS.values()]
+    values = [ordinary] * RECORDS + [value for each in unusual for value in (ordinary, each)]
+    warnings = set()
+
+    def look():
+        warnings.update(str(finding) for finding in lab.findings() if finding.is_warning)
+
+    def have_finished():
+        look()
+        return sum(group.committed.get((name, 0)) == len(values) for name, group in lab.describe().groups.items()) == len(run_ids)
+
+    with (
+        Lab(brokers=1, controllers=1, combined=True, control=True, config=TEST_SETTINGS) as lab,
+        closing(BackgroundRuns(lab.control_url, lab.control_token)) as runs,
+    ):
+        lab.capture()
+        run_ids = [start(lab, runs, library, commits, values, tmp_path / commits, SURVIVES="1") for commits in COMMITS[library]]
+        wait_for(have_finished, "all records are committed", timeout=180)
+        deadline = time.monotonic() + WATCHED_S
+        while time.monotonic() < deadline:
+            look()
+            time.sleep(1)
+        for run_id in run_ids:
+            lab.stop_application(run_id)
+        look()
+    assert not warnings

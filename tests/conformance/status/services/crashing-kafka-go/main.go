@@ -1,4 +1,5 @@
 // Skips tombstones and malformed orders, and crashes on an unknown currency or customer. Arguments: library, way of committing, topic.
+// With SURVIVES, it logs the failure and carries on.
 package main
 
 import (
@@ -6,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -18,7 +20,16 @@ func must(err error) {
 	}
 }
 
+func logPanic() {
+	if cause := recover(); cause != nil {
+		fmt.Printf("panic: %v\n\n%s", cause, debug.Stack())
+	}
+}
+
 func handle(value []byte) {
+	if os.Getenv("SURVIVES") != "" {
+		defer logPanic()
+	}
 	var order struct {
 		Customer int
 		Currency string

@@ -1,4 +1,5 @@
 // Skips tombstones and malformed orders, and crashes on an unknown currency or customer. Arguments: library, way of committing, topic.
+// With SURVIVES, it logs the failure and carries on.
 const { Kafka, logLevel } = require("kafkajs");
 
 const [commits, topic] = process.argv.slice(3);
@@ -25,7 +26,7 @@ async function eachMessage({ partition, message }) {
     handle(message.value);
   } catch (error) {
     console.error(error);
-    throw error;
+    if (!process.env.SURVIVES) throw error;
   }
   if (commits === "after-each") await commit();
 }

@@ -1,6 +1,10 @@
-"""Skips tombstones and malformed orders, and crashes on an unknown currency or customer. Arguments: library, way of committing, topic."""
+"""Skips tombstones and malformed orders, and crashes on an unknown currency or customer. Arguments: library, way of committing, topic.
+
+With ``SURVIVES``, it logs the failure instead, and the second attempt succeeds.
+"""
 
 import json
+import logging
 import os
 import sys
 
@@ -53,7 +57,13 @@ try:
         if commits == "before-each":
             commit()
         for value in batch:
-            handle(value)
+            try:
+                handle(value)
+            except (KeyError, ValueError):
+                if "SURVIVES" not in os.environ:
+                    raise
+                logging.getLogger("billing").exception("The first attempt failed")
+                handle('{"customer": 1, "currency": "EUR"}')
         if commits.startswith("after"):
             commit()
 finally:

@@ -1,5 +1,6 @@
 package orders;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.boot.SpringApplication;
@@ -8,14 +9,20 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
 import org.springframework.kafka.listener.CommonErrorHandler;
+import org.springframework.kafka.listener.DefaultErrorHandler;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Skips tombstones and malformed orders, and stops on an unknown currency or customer. Arguments: library, way of committing, topic. */
+/**
+ * Skips tombstones and malformed orders, and stops on an unknown currency or customer. Arguments: library, way of committing, topic.
+ * With SURVIVES, Spring retries the order, and the fourth attempt succeeds.
+ */
 @SpringBootApplication
 public class Crashing {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final boolean SURVIVES = System.getenv("SURVIVES") != null;
+    private final Map<Long, Integer> attempts = new HashMap<>();
 
     public static void main(String[] arguments) {
         var application = new SpringApplication(Crashing.class);
@@ -31,12 +38,12 @@ public class Crashing {
 
     @Bean
     CommonErrorHandler errorHandler() {
-        return new CommonContainerStoppingErrorHandler();
+        return SURVIVES ? new DefaultErrorHandler() : new CommonContainerStoppingErrorHandler();
     }
 
     @KafkaListener(topics = "${topic}", groupId = "${topic}")
     void handle(ConsumerRecord<String, String> record) {
-        if (record.value() == null) {
+        if (record.value() == null || attempts.merge(record.offset(), 1, Integer::sum) > 3) {
             return;
         }
         JsonNode order;
