@@ -48,7 +48,9 @@ class Diagnosis:
 
     @property
     def text(self) -> str:
-        return joined((self.headline, self.cause), " ")
+        # A headline with evidence ends with a place in the code, and has no period.
+        has_evidence = self.entry is not None and self.entry.evidence is not None
+        return joined((self.headline, self.cause), ". " if has_evidence else " ")
 
     @classmethod
     def of_entry(cls, entry: Entry, *, names_item: bool = False) -> Diagnosis:

@@ -25,6 +25,7 @@ from kafkalab.ui.model.core.entities import Partition, Topic
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.listings.output import output_rows
 from kafkalab.ui.model.ranking.ranked_list import RankedList
+from kafkalab.ui.shell.parts.page_head import Diagnosis
 from tests.support.window.run_samples import KEY_ERROR, LOCATION, PID, RUN_ID, TRACEBACK, exception_printed, printed, run, summary
 from tests.ui.model.listings.test_findings import finding
 
@@ -188,6 +189,20 @@ def test_a_crash_in_a_range_offers_a_skip_without_naming_a_record():
     model = model_with(levels(CAUSE._replace(record=None, matching=()), others=crashes, **EXITED) | FAILED_RUN)
     (entry,) = RankedList(model).entries
     assert [action.subject for action in entry.actions if action.action == "skip"] == [("flights", "commands", 0, None)]
+
+
+def test_a_finding_with_candidates_offers_their_range():
+    crash = found("quits-after-batch", group="flights", topic="commands", partition=0, candidates=CAUSE.fetched)
+    model = model_with(levels(CAUSE._replace(record=None, matching=()), others=[crash], **EXITED) | FAILED_RUN)
+    (entry,) = RankedList(model).entries
+    assert [(action.label, action.subject) for action in entry.actions if action.action == "record"] == [
+        ("Show records 96-104", ("commands", 0, 96))
+    ]
+
+
+def test_a_banner_separates_the_exception_from_its_explanation(snapshot):
+    (entry,) = RankedList(model_with(levels(CAUSE, **EXITED) | FAILED_RUN)).entries
+    assert str.__str__(Diagnosis.of_entry(entry).text) == snapshot
 
 
 def test_a_hang_with_a_stack_has_the_advice_for_the_stall():

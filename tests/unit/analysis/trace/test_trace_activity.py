@@ -16,7 +16,7 @@ from kafkalab.analysis.trace.ordering import in_time_order
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord, TraceSubject
 from kafkalab.analysis.trace.wording import reader_words, trace_lines
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, PrintedException, RecordPosition
+from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, RecordPosition
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.ledger_reports import Given, WrittenRuns
 from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel, GroupMemberLevel, GroupOffsetKey, GroupOffsetLevel
@@ -267,6 +267,8 @@ def test_records_sent_from_the_app_are_written_by_kafkalab(brokers: Brokers) -> 
         ({"severity": "hint"}, False),
         ({"is_over": True}, False),
         ({"kind": "dead-lettered"}, False),
+        ({"first_ms": 10**15, "candidates": (OffsetRange("orders", 0, 8, 12),)}, True),
+        ({"candidates": (OffsetRange("orders", 0, 10, 12),)}, False),
     ],
 )
 def test_a_reader_names_only_a_warning_that_covers_its_fetch(brokers: Brokers, changes: dict[str, Any], is_named: bool) -> None:
