@@ -474,6 +474,10 @@
       <translation>그룹에 참여하지 않고 읽던 {topic}을(를) 더 이상 가져오지 않습니다.</translation>
     </message>
     <message>
+      <source>It had lost its connection, and {partition} had no running leader. Records that it sent later may be missing.</source>
+      <translation>연결이 끊겼고 {partition}에 실행 중인 리더가 없었습니다. 그 뒤에 보낸 레코드는 누락되었을 수 있습니다.</translation>
+    </message>
+    <message>
       <source>KafkaLab has not found its process, which may connect again.</source>
       <translation>KafkaLab이 프로세스를 찾지 못했으며, 그 프로세스가 다시 연결할 수도 있습니다.</translation>
     </message>

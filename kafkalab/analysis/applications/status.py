@@ -20,7 +20,7 @@ from kafkalab.engine.telemetry.levels import GroupLevel
 
 def judge(application: Application, groups: Mapping[str, GroupLevel], faults: Faults, now_ms: float) -> Verdict:
     if not application.is_alive:
-        return _exited(application)
+        return _exited(application, faults)
     if faults.lacks_relay and application.latest.is_watched_container and not application.latest.connections:
         return Verdict("waiting", translatable("Its container is running, but a relay to the cluster is gone."))
     problems = list(_problems(application, groups, faults, now_ms))
@@ -237,9 +237,13 @@ def _readings_with(consumers: Sequence[Consumer], role: Role) -> Iterator[Readin
                 yield reading
 
 
-def _exited(application: Application) -> Verdict:
+def _exited(application: Application, faults: Faults) -> Verdict:
     instance = max(application.instances, key=lambda instance: instance.last_ms)
     verdict = Verdict("exited", _exit_reason(application, instance))
+    offline = next(faults.offline_partitions(instance), None) if faults.down else None
+    if offline is not None and instance.written_ms > 0 and not instance.has_disconnected:
+        text = translatable("It had lost its connection, and {partition} had no running leader. Records that it sent later may be missing.")
+        verdict = verdict._replace(reason=joined((verdict.reason, text.format(partition=str(offline))), " "))
     if instance.may_be_stray and not instance.has_exited:
         return _doubted(verdict, translatable("KafkaLab has not found its process, which may connect again."))
     return verdict

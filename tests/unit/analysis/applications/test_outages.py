@@ -76,3 +76,11 @@ def test_a_producer_that_exits_during_the_outage_has_exited(world):
     kill_broker(world)
     world.exit(1)
     assert world.run(5) == ["exited"]
+
+
+def test_the_exit_of_a_producer_mentions_its_outage(world, snapshot):
+    world.run(3, world.produce)
+    kill_broker(world)
+    world.exit(0)
+    world.run(1)
+    assert str.__str__(world.summary.status_reason) == snapshot
