@@ -152,7 +152,7 @@ def _print_summary(cluster: RemoteCluster, run_id: str, *, started_ms: float | N
         _say(f"no summary: {e}")
         return
     findings = [finding for summary in own for finding in summary.findings]
-    lines = for_terminal([*application_lines(own, findings), *repeat_lines(repeated)])
+    lines = for_terminal([*application_lines(own, findings), *repeat_lines(repeated, own)])
     if started_ms is not None and not has_connected(own):
         _say("\n".join([why_none_connected(applications, started_ms), *lines]))
     elif lines:

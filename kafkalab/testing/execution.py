@@ -94,7 +94,7 @@ class Execution:
             return []
         summaries = host.applications()
         heading = "summary" if has_connected(summaries) else NOTHING_CONNECTED
-        lines = [*application_lines(summaries, host.findings()), *repeat_lines(runner.repeating_warning)]
+        lines = [*application_lines(summaries, host.findings()), *repeat_lines(runner.repeating_warning, summaries)]
         return for_terminal([f"kafkalab exec: {heading}", *lines])
 
     def _on_signal(self, number: int) -> None:

@@ -14,6 +14,7 @@ from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, Re
 from kafkalab.engine.telemetry.findings import Finding
 
 MESSAGE_LENGTH_MAX: Final = 200
+RANGES_TOLD_MAX: Final = 3
 _CLUES: Final = {
     "value": "contains the value that the exception quotes",
     "missing-field": "lacks the field that the exception is about",
@@ -44,6 +45,14 @@ def incident_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> Inc
     else:
         details = [*_exception_lines(evidence), " ".join(filter(None, (_clue(evidence, records), _fate(summary, records))))]
     return Incident(heading, tuple(filter(None, details)), merged)
+
+
+def earlier_exception_lines(summary: ApplicationSummary) -> list[str]:
+    """Mention the last exception before a restart. Its finding is resolved, but the restart may have skipped its record."""
+    earlier = next((each for each in summary.exceptions if each.is_of_earlier_start and not each.may_be_cause), None)
+    if earlier is None:
+        return []
+    return [f"an earlier start printed {_exception_lines(earlier)[0]}. {earlier.explanation}".rstrip()]
 
 
 def _is_part_of(finding: Finding, evidence: ExceptionSummary | StackSample) -> bool:
@@ -92,12 +101,18 @@ def _what_happened(summary: ApplicationSummary, evidence: ExceptionSummary | Sta
 def _place(records: Sequence[OffsetRange], *, is_at_record: bool) -> str:
     if not records:
         return ""
-    first = records[0]
-    offsets = f"offset {first.start_offset}" if _is_one([first]) else f"offsets {first.start_offset}-{first.end_offset - 1}"
-    place = f"{offsets} of {first.topic}-{first.partition}"
     if is_at_record:
-        return f"on the record at {place}"
-    return f"after it had received {place}" + (", and records of other partitions" if len(records) > 1 else "")
+        return f"on the record at {_offsets(records[0])}"
+    places = [_offsets(each) for each in records[:RANGES_TOLD_MAX]]
+    if len(records) > RANGES_TOLD_MAX:
+        places.append("records of other partitions")
+    *others, last = places
+    return "after it had received " + (f"{', '.join(others)} and {last}" if others else last)
+
+
+def _offsets(records: OffsetRange) -> str:
+    offsets = f"offset {records.start_offset}" if _is_one([records]) else f"offsets {records.start_offset}-{records.end_offset - 1}"
+    return f"{offsets} of {records.topic}-{records.partition}"
 
 
 def _stack_line(sample: StackSample) -> str:
@@ -133,8 +148,8 @@ def _clue(exception: ExceptionSummary, records: Sequence[OffsetRange]) -> str:
 
 
 def _fate(summary: ApplicationSummary, records: Sequence[OffsetRange]) -> str:
-    """Say what a restart does with the records."""
-    if not records:
+    """Say what a restart does with the records of one partition."""
+    if len(records) != 1:
         return ""
     first = records[0]
     partitions = (each for reads in summary.reads if reads.group and reads.topic == first.topic for each in reads.partitions)

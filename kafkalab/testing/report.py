@@ -18,7 +18,7 @@ from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.summary_index import SummaryIndex
-from kafkalab.testing.incidents import incident_of
+from kafkalab.testing.incidents import earlier_exception_lines, incident_of
 
 if TYPE_CHECKING:
     from kafkalab.host.api import Lab
@@ -64,7 +64,7 @@ def application_lines(summaries: Sequence[ApplicationSummary], findings: Sequenc
 
 def _lines_of_application(summary: ApplicationSummary, findings: Sequence[Finding]) -> Iterator[str]:
     incident = incident_of(summary, findings)
-    details = summary.lines
+    details = (*summary.lines, *earlier_exception_lines(summary))
     if incident is not None:
         yield one_line(incident.heading)
         yield from (f"  {one_line(line)}" for line in incident.details)
@@ -75,9 +75,10 @@ def _lines_of_application(summary: ApplicationSummary, findings: Sequence[Findin
     yield from (f"  {line}" for line in finding_lines(findings))
 
 
-def repeat_lines(repeated: RepeatedLine | None) -> list[str]:
-    """Quote the warning that a program was still logging at its end."""
-    if repeated is None:
+def repeat_lines(repeated: RepeatedLine | None, summaries: Sequence[ApplicationSummary]) -> list[str]:
+    """Quote the warning that a program was still logging at its end, unless it has an exception that is already shown."""
+    messages = [exception.latest.message for summary in summaries for exception in summary.exceptions]
+    if repeated is None or any(message and message in repeated.text for message in messages):
         return []
     return [f"still repeating in the output (at least {repeated.times} times):", f"  {one_line(abridged(repeated.text, QUOTE_LENGTH_MAX))}"]
 

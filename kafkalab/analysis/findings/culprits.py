@@ -1,6 +1,7 @@
 """Chooses the record that a finding about a halted consumer names, or else the records among which it is.
 
-A position comes first. An unusual record is chosen only among those that the commits leave open, and never against an exception.
+A position comes first. An unusual record is chosen only among those that the commits leave open, and never against an exception
+or a stack sample.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from kafkalab.analysis.applications.evidence.position import commits_each_record, open_records
+from kafkalab.analysis.applications.evidence.position import commits_each_record, open_records, uses_java, was_last_commit_single
 from kafkalab.analysis.applications.evidence.relevance import stack_of
 from kafkalab.analysis.applications.links import includes
 from kafkalab.analysis.applications.state import Instance, Reading, Suspect
@@ -49,12 +50,21 @@ def culprit_of(reading: Reading, suspect: Suspect, exception: ExceptionSummary |
     if (only := records.only_record) is not None and only.topic == reading.topic:
         return Culprit(only, is_unusual=only == odd)
     if odd is not None and includes(records.likely, odd):
-        is_in_reach = suspect.is_adjacent or not commits_each_record(progress)
-        fits = is_in_reach if exception is None else exception.matching == (odd,)
-        if fits:
+        is_confirmed = exception is not None and exception.matching == (odd,)
+        if is_confirmed or (exception is None and stack is None and _is_in_reach(suspect)):
             return Culprit(odd, is_unusual=True)
     candidates = [offsets for offsets in records.possible if offsets.topic == reading.topic]
     return Culprit(candidates=tuple(sorted(candidates, key=lambda offsets: offsets.partition != progress.partition)))
+
+
+def _is_in_reach(suspect: Suspect) -> bool:
+    """Whether the offsets alone make the unusual record likely. Such records often end a consumer, but seldom block one."""
+    progress = suspect.progress
+    is_blocked = progress.client.instance.is_alive and (progress.session is None or progress.session.is_active)
+    if is_blocked and not progress.is_retrying:
+        # Java's poll() ends a batch right before a record that it cannot deserialize.
+        return suspect.is_adjacent and (suspect.is_committed or was_last_commit_single(progress) or uses_java(progress))
+    return suspect.is_adjacent or not commits_each_record(progress)
 
 
 def unusual_sentence(suspect: Suspect, culprit: Culprit) -> str:

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from kafkalab.engine.telemetry.runs import OutputLine
 
 REPEATS_MIN: Final = 3
-RECENT_MS: Final = 10_000
+RECENT_MS: Final = 3_000
 """A line is still repeating this long after it was printed, or for two of its intervals if that is longer."""
 _HEAD_LENGTH: Final = 200
 # The second form is a structured log's, and the last is librdkafka's.

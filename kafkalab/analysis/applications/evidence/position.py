@@ -57,10 +57,20 @@ def open_records(instance: Instance, failed_ms: float | None) -> OpenRecords:
 
 def commits_each_record(progress: Progress) -> bool:
     """Whether the reader's last commit covered one record, although it had received more."""
-    if progress.committed is None or not progress.has_advanced or not progress.uncommitted:
-        return False
     is_between_fetches = any(fetch.offset == progress.committed for fetch in progress.trail.fetches)
-    return not is_between_fetches and _start_of_last_commit(progress, progress.committed) == progress.committed - 1
+    return bool(progress.uncommitted) and not is_between_fetches and was_last_commit_single(progress)
+
+
+def was_last_commit_single(progress: Progress) -> bool:
+    """Whether the last committed record was handed over or committed on its own."""
+    if progress.committed is None or not progress.has_advanced:
+        return False
+    return _start_of_last_commit(progress, progress.committed) == progress.committed - 1
+
+
+def uses_java(progress: Progress) -> bool:
+    connection = progress.client.connection
+    return connection is not None and connection.software_name == _JAVA
 
 
 def _received_ms(progress: Progress) -> float:
@@ -85,8 +95,7 @@ def _start_of_last_commit(progress: Progress, committed: int) -> int:
 
 def _commits_whole_batch(progress: Progress) -> bool:
     """Whether the last commit may be the one with which Java's consumer, when it is closed, covers all that it has returned."""
-    connection = progress.client.connection
-    return connection is not None and connection.software_name == _JAVA and not progress.uncommitted
+    return uses_java(progress) and not progress.uncommitted
 
 
 def _has_moved_on(progress: Progress, latest_commit_ms: float, fetches: Iterable[Mark], failed_ms: float | None) -> bool:

@@ -64,6 +64,8 @@ def _may_be_cause(application: Application, seen: SeenException, verdict: Verdic
         return False
     if instance.exit_status == 0 and not application.known_lag and not _was_cut_short(seen):
         return False
+    if _has_finished_anyway(application, seen):
+        return False
     if not instance.is_alive and instance is not application.latest and not _may_fail_again(application, verdict):
         return False
     if verdict.status == "stuck" and instance.is_alive and _has_gone_on(application, seen):
@@ -72,6 +74,13 @@ def _may_be_cause(application: Application, seen: SeenException, verdict: Verdic
     # A process that runs on for minutes has not died of the exception.
     last_ms = worked_ms if instance.is_alive or was_halted else max(worked_ms, instance.last_ms)
     return last_ms <= seen.summary.last_ms + AUTO_COMMIT_MS
+
+
+def _has_finished_anyway(application: Application, seen: SeenException) -> bool:
+    """Whether a process without a known exit status has committed all its records after an exception. An uncaught one is printed last."""
+    instance = seen.instance
+    has_unknown_exit = not instance.is_alive and instance.exit_status is None
+    return has_unknown_exit and not application.known_lag and instance.advanced_ms > seen.summary.last_ms
 
 
 def _may_fail_again(application: Application, verdict: Verdict) -> bool:

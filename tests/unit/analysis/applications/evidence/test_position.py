@@ -6,6 +6,7 @@ import pytest
 
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
+from kafkalab.testing.incidents import earlier_exception_lines
 from kafkalab.testing.report import application_lines
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, LINE, REFUSED, Program, orders
 from tests.unit.analysis.applications.world import BAD, GOOD, Log
@@ -137,6 +138,34 @@ def test_an_exception_that_recurred_during_progress_does_not_explain_a_hang(work
     assert working.summary.exceptions[0].may_be_cause == is_cause
 
 
+@pytest.mark.parametrize(
+    ("commits", "has_stack", "offsets"), [([23], False, set()), ([22, 23], False, {23}), ([22, 23], True, set()), ([24], False, {23})]
+)
+def test_a_hang_beside_an_unusual_record(working, program, commits, has_stack, offsets):
+    working.write(GOOD, GOOD, GOOD, BAD, GOOD)
+    working.fetch()
+    for offset in commits:
+        working.commit(offset)
+    working.run(40, working.receive)
+    if has_stack:
+        working.event(StackSampled, node_id=-1, pid=4321, sample=StackSample(LINE))
+    working.run(1)
+    assert named(working) == offsets
+
+
+@pytest.mark.parametrize("is_logged", [True, False], ids=["logged before the commit", "printed after the commit"])
+def test_an_exception_of_a_process_whose_exit_status_is_unknown(working, is_logged):
+    program = Program(working, origin="exec", pid=1, pids=(1, 4321))
+    working.run(2)
+    working.receive()
+    for step in (lambda: program.print(REFUSED), working.commit)[:: 1 if is_logged else -1]:
+        working.run(1, step)
+    working.leave()
+    working.exit()
+    program.end(0)
+    assert working.summary.exceptions[0].may_be_cause != is_logged
+
+
 @pytest.mark.parametrize("is_stalled", [True, False])
 def test_the_traceback_of_ctrl_c_locates_a_hang(working, program, is_stalled):
     sample = StackSample(LINE, is_interruption=True)
@@ -165,3 +194,10 @@ def test_the_summary_has_one_entry_for_a_hang(working, program, snapshot):
     working.event(StackSampled, node_id=-1, pid=4321, sample=StackSample(LINE, "requests.post", RecordPosition("orders", 0, 23)))
     working.run(1)
     assert summary_text(working) == snapshot
+
+
+def test_the_summary_keeps_the_exception_of_an_earlier_start(working, program, snapshot):
+    crash(program, orders("EUR", "CHF", "EUR"), [23], CHF)
+    program.change(state="running", started_ms=working.cluster.now_ms, pid=4322, pids=(4322,), exit_status=None, ended_ms=None)
+    working.run(2)
+    assert earlier_exception_lines(working.summary) == snapshot
