@@ -57,8 +57,7 @@ class Service(ShellJob):
         super().__init__(command, project, os.environ | variables, "terminal")
 
     def run(self):
-        (run,) = [run for run in self._lab.runs() if run.directory == str(self._directory)]
-        return run
+        return max((run for run in self._lab.runs() if run.directory == str(self._directory)), key=lambda run: run.started_ms)
 
     def charge(self, amount):
         """Have the service handle a record, and return its pid."""

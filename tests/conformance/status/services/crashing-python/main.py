@@ -48,7 +48,8 @@ else:
 
     def batches():
         while "batch" in commits:
-            yield [each.value for records in consumer.poll(200, max_records=4).values() for each in records]
+            # With a timeout of 200 ms, kafka-python 3.0.13 sometimes sends nothing more after it has rejoined its group.
+            yield [each.value for records in consumer.poll(10_000, max_records=4).values() for each in records]
         yield from ([each.value] for each in consumer)
 
 
