@@ -198,7 +198,9 @@ def test_a_stuck_consumer_is_told_how_the_record_differs(lab, patients, topic, m
     assert not lab.findings()
     monkeypatch.setattr(pace, "LATE_MS_MIN", 1)
     finding = patients.found("no-progress")
-    assert finding.is_warning and f"offset 2 of {topic}-0" in finding.text and "no “amount” field" in finding.text
+    assert finding.is_warning
+    assert "The record at offset 2 has no “amount” field" in finding.text
+    assert finding.candidates == ((topic, 0, 0, 5),)
     assert [row.api for row in lab.requests_of(finding)] == ["Fetch"]
     frame = RecordedFrame([], lab.hub.levels(), 0, 0.0)
     assert b"amount" in encode_frame(frame) and b"amount" not in encode_frame(frame_without_contents(frame))
