@@ -67,7 +67,7 @@ def edited(text: str, edit: Callable[[str], str]) -> str:
 
 
 def abridged(text: str, length_max: int) -> str:
-    """Cut the middle out of a long text. An error message often ends with its reason."""
+    """Cut the middle out of a long text. An error message often ends with its reason. Don't use it for text that is masked later."""
     if len(text) <= length_max:
         return text
     kept = length_max - 1

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.common.texts import abridged
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, StackSample
 from kafkalab.ui.language import tr
 
@@ -14,8 +13,9 @@ Evidence = ExceptionSummary | StackSample
 
 
 def short_headline(exception: PrintedException) -> str:
-    """Return an exception's type, and the start and end of its message."""
-    return abridged(exception.headline, HEADLINE_MAX)
+    """Return an exception's type, and the start of its message. Masking would not recognize a secret after a cut in the middle."""
+    headline = exception.headline
+    return headline if len(headline) <= HEADLINE_MAX else headline[: HEADLINE_MAX - 1] + "…"
 
 
 def offsets_words(offsets: OffsetRange) -> str:

@@ -5,9 +5,11 @@ import json
 import pytest
 
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
+from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
 from kafkalab.testing.incidents import earlier_exception_lines
 from kafkalab.testing.report import application_lines
+from kafkalab.ui.model.core.evidence import short_headline
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, LINE, REFUSED, Program, orders
 from tests.unit.analysis.applications.world import BAD, GOOD, Log
 
@@ -201,3 +203,11 @@ def test_the_summary_keeps_the_exception_of_an_earlier_start(working, program, s
     program.change(state="running", started_ms=working.cluster.now_ms, pid=4322, pids=(4322,), exit_status=None, ended_ms=None)
     working.run(2)
     assert earlier_exception_lines(working.summary) == snapshot
+
+
+def test_a_shortened_message_does_not_separate_a_password_from_its_name(working, program):
+    message = f"{'x' * 200} password={'y' * 140}made-up {'z' * 30}"
+    crash(program, [GOOD], [], REFUSED._replace(message=message))
+    finding = working.findings["exception"]
+    assert "made-up" not in KnownSecrets().mask(finding.text)
+    assert "made-up" not in KnownSecrets().mask(short_headline(finding.exception.latest))
