@@ -137,7 +137,7 @@ class RuleControl:
         with self._counted:
             verdict = self._book.decide(rule_ids)
             self._publish()
-            # Whoever sees the hit and then queries the node must find the verdict applied.
+            # A caller that sees the hit and then queries the node must find the verdict applied.
             answer(verdict)
 
     def wait_for(self, settled: Callable[[], bool], timeout: float) -> bool:

@@ -1,4 +1,4 @@
-"""Marks the secrets in a runner's reports, so that whoever saves the output can mask them."""
+"""Marks the secrets in a runner's reports, so that the process that saves the output can mask them."""
 
 from __future__ import annotations
 
