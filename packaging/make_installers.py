@@ -52,7 +52,7 @@ def write_checksums() -> None:
         if path.is_file() and path.name != "SHA256SUMS":
             with path.open("rb") as file:
                 lines.append(f"{hashlib.file_digest(file, 'sha256').hexdigest()}  {path.name}\n")
-    (DIST / "SHA256SUMS").write_text("".join(lines))
+    (DIST / "SHA256SUMS").write_text("".join(lines), encoding="utf-8")
 
 
 def main(wanted: list[str]) -> None:

@@ -37,8 +37,8 @@ def build(dist: Path) -> list[Path]:
     python = bundle.make_bundle(bundle.LINUX)
     _leave_out_icu_data(python)
     folder = bundle.LINUX.folder
-    launcher = (HERE / "kafkalab.sh").read_text().replace("bin/PYTHON", bundle.LINUX.python)
-    (folder / "kafkalab").write_text(launcher)
+    launcher = (HERE / "kafkalab.sh").read_text(encoding="utf-8").replace("bin/PYTHON", bundle.LINUX.python)
+    (folder / "kafkalab").write_text(launcher, encoding="utf-8")
     (folder / "kafkalab").chmod(0o755)
     shutil.copy(HERE / "start.py", folder)
     write_launchers(folder / "bin", program="../kafkalab", windows=False)
@@ -55,7 +55,7 @@ def _leave_out_icu_data(python: Path) -> None:
         version = library.name.rpartition(".")[2]
         header = struct.pack("<HBBHHBBBB4s4s12xQ32x", 32, 0xDA, 0x27, 20, 0, 0, 0, 2, 0, b"ToCP", b"\x01\0\0\0", 0)
         source = library.with_name("icudata.c")
-        source.write_text(f"const _Alignas(16) unsigned char icudt{version}_dat[] = {{{', '.join(map(str, header))}}};\n")
+        source.write_text(f"const _Alignas(16) unsigned char icudt{version}_dat[] = {{{', '.join(map(str, header))}}};\n", encoding="utf-8")
         bundle.run("gcc", "-shared", "-nostdlib", "-s", f"-Wl,-soname,{library.name}", "-o", library, source)
         source.unlink()
 
@@ -100,9 +100,9 @@ def _make_package(dist: Path, wanted: list[str]) -> Path:
         "Priority": "optional",
         "Description": "Desktop app that runs a real Kafka cluster\n Learn Kafka, debug your clients and test them under failure.",
     }
-    (root / "DEBIAN" / "control").write_text("".join(f"{name}: {value}\n" for name, value in control.items()))
+    (root / "DEBIAN" / "control").write_text("".join(f"{name}: {value}\n" for name, value in control.items()), encoding="utf-8")
     links = " ".join(sorted(f"/usr/bin/{link.name}" for link in (root / "usr" / "bin").iterdir()))
-    (root / "DEBIAN" / "preinst").write_text((HERE / "preinst").read_text().replace("LINKS", links))
+    (root / "DEBIAN" / "preinst").write_text((HERE / "preinst").read_text(encoding="utf-8").replace("LINKS", links), encoding="utf-8")
     (root / "DEBIAN" / "preinst").chmod(0o755)
     path = dist / f"kafkalab_{version}_{ARCHITECTURE}.deb"
     bundle.run("dpkg-deb", "--root-owner-group", "-Zzstd", "-z12", "--build", root, path)
@@ -111,8 +111,8 @@ def _make_package(dist: Path, wanted: list[str]) -> Path:
 
 
 def _write_metainfo(path: Path) -> None:
-    text = (HERE / "kafkalab.metainfo.xml").read_text()
-    path.write_text(text.replace("VERSION", bundle.version()).replace("DATE", datetime.now(UTC).date().isoformat()))
+    text = (HERE / "kafkalab.metainfo.xml").read_text(encoding="utf-8")
+    path.write_text(text.replace("VERSION", bundle.version()).replace("DATE", datetime.now(UTC).date().isoformat()), encoding="utf-8")
 
 
 # --- the archive -------------------------------------------------------------------------------------

@@ -137,7 +137,7 @@ def main() -> None:
     make_installers.install_tools(TOOLS)
     shutil.rmtree(ROOT, ignore_errors=True)
     bundle.run("mmdebstrap", "--quiet", "--variant=minbase", RELEASE, ROOT)
-    (ROOT / "etc" / "hosts").write_text("127.0.0.1 localhost\n")  # Normally written by the Debian installer.
+    (ROOT / "etc" / "hosts").write_text("127.0.0.1 localhost\n", encoding="utf-8")  # Normally written by the Debian installer.
     done("created a minimal root file system")
     program = try_archive(archive)
     compare_starts(program)

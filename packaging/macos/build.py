@@ -45,19 +45,19 @@ def _build_for(architecture: str, target: bundle.Target, dist: Path) -> Path:
     (python / "lib").rename(contents / "lib")
     shutil.rmtree(python)
     (target.folder / "licenses").rename(resources / "licenses")
-    _write(programs / "KafkaLab", (HERE / "launcher.sh").read_text().replace('PYTHON"', f'{interpreter.name}"'))
+    _write(programs / "KafkaLab", (HERE / "launcher.sh").read_text(encoding="utf-8").replace('PYTHON"', f'{interpreter.name}"'))
     write_launchers(resources / "bin", program="../../MacOS/KafkaLab", windows=False)
     icons.icns(resources / "kafkalab.icns").with_suffix(".png").unlink()
     libraries.require_all(application, from_system=libraries.FROM_MACOS)
     _check_binaries(application, architecture)
-    text = (HERE / "Info.plist").read_text().replace("VERSION", bundle.version()).replace("MINIMUM", bundle.OLDEST_MACOS)
-    (contents / "Info.plist").write_text(text.replace("ARCHITECTURE", architecture))
+    text = (HERE / "Info.plist").read_text(encoding="utf-8").replace("VERSION", bundle.version()).replace("MINIMUM", bundle.OLDEST_MACOS)
+    (contents / "Info.plist").write_text(text.replace("ARCHITECTURE", architecture), encoding="utf-8")
     _sign(application)
     return _make_archive(application, dist / f"KafkaLab-{bundle.version()}-{target.name}.zip")
 
 
 def _write(path: Path, text: str) -> None:
-    path.write_text(text)
+    path.write_text(text, encoding="utf-8")
     path.chmod(0o755)
 
 

@@ -60,9 +60,9 @@ def _forward_stable_names(python: Path, work: Path) -> None:
         raise SystemExit(f"{PYTHON_DLL} exports no Python symbols")
     stem = PYTHON_DLL.removesuffix(".dll")
     definition = work / "python3.def"
-    definition.write_text("LIBRARY python3.dll\nEXPORTS\n" + "".join(f"  {name} = {stem}.{name}\n" for name in names))
+    definition.write_text("LIBRARY python3.dll\nEXPORTS\n" + "".join(f"  {name} = {stem}.{name}\n" for name in names), encoding="utf-8")
     source = work / "python3.c"
-    source.write_text("int __stdcall DllMain(void *module, unsigned reason, void *reserved) { return 1; }\n")
+    source.write_text("int __stdcall DllMain(void *module, unsigned reason, void *reserved) { return 1; }\n", encoding="utf-8")
     bundle.run(GCC, "-w", "-shared", "-nostdlib", "-e", "DllMain", "-o", python / "python3.dll", source, definition)
 
 

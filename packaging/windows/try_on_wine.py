@@ -112,9 +112,9 @@ def update(setup: Path, program: Path) -> None:
     """Check that an upgrade replaces KafkaLab's files, and keeps clusters and settings."""
     kept, before = files_of_user(), set(program.rglob("*"))
     module = program / "python" / "Lib" / "site-packages" / "kafkalab" / "version.py"
-    module.write_text("of an older version")
+    module.write_text("of an older version", encoding="utf-8")
     status = Program(setup, "/S").end(UPDATE_TIMEOUT_S)
-    require(status == 0 and "__version__" in module.read_text(), f"the update exited with status {status}")
+    require(status == 0 and "__version__" in module.read_text(encoding="utf-8"), f"the update exited with status {status}")
     require(set(program.rglob("*")) == before, "the update changed the set of installed files")
     require(len(kept) > 10 and files_of_user() == kept, "the update changed clusters or settings")
     done(f"the update kept all {len(kept)} cluster and settings files")

@@ -53,7 +53,7 @@ def run(program: Path) -> None:
     settings = (bundle.ROOT / "pyproject.toml").read_text(encoding="utf-8").splitlines(keepends=True)
     # These options are for pytest-qt, which needs Qt modules that are not bundled.
     (folder / "pyproject.toml").write_text("".join(line for line in settings if not line.startswith("qt_")), encoding="utf-8")
-    (PACKAGES / "sitecustomize.py").write_text(WITHOUT_GAPS)
+    (PACKAGES / "sitecustomize.py").write_text(WITHOUT_GAPS, encoding="utf-8")
     # Disable bytecode caching. Otherwise, pytest would cache its rewritten copy of our plugin in the install directory, and the uninstaller
     # would leave that unknown file behind.
     variables = {"PYTHONPATH": f"Z:{PACKAGES}", "PYTHONDONTWRITEBYTECODE": "1"}

@@ -138,12 +138,12 @@ def make_stand_ins(python: Path) -> None:
     :param python: a bundle's Python. The imports of its Qt libraries determine which functions to stub.
     """
     source = FOLDER / "library.c"
-    source.write_text(PROCESS_PRNG)
+    source.write_text(PROCESS_PRNG, encoding="utf-8")
     bundle.run(build.GCC, "-shared", "-o", SYSTEM / "bcryptprimitives.dll", source, "-ladvapi32")
     qt = python / "Lib" / "site-packages" / "PySide6"
     for user, library in ((qt / "Qt6Core.dll", "icuuc.dll"), (qt / "plugins" / "platforms" / "qwindows.dll", "mscms.dll")):
         names = _imported(user, library)
-        source.write_text("".join(f"__declspec(dllexport) void *{name}(void) {{ return 0; }}\n" for name in names))
+        source.write_text("".join(f"__declspec(dllexport) void *{name}(void) {{ return 0; }}\n" for name in names), encoding="utf-8")
         (SYSTEM / library).unlink(missing_ok=True)
         bundle.run(build.GCC, "-w", "-shared", "-o", SYSTEM / library, source)
 
@@ -156,9 +156,9 @@ def adapt_numpy(python: Path) -> None:
     """
     (user,) = python.glob("Lib/site-packages/numpy/_core/_multiarray_umath.*.pyd")
     source, exports = FOLDER / "library.c", FOLDER / "library.def"
-    source.write_text("".join(COMPLEX_PARTS.values()))
+    source.write_text("".join(COMPLEX_PARTS.values()), encoding="utf-8")
     lines = [name if name in COMPLEX_PARTS else f"{name} = ucrtbase.{name}" for name in _imported(user, MATH_LIBRARY)]
-    exports.write_text("\n".join(["EXPORTS", *lines, ""]))
+    exports.write_text("\n".join(["EXPORTS", *lines, ""]), encoding="utf-8")
     bundle.run(build.GCC, "-fno-builtin", "-shared", "-o", SYSTEM / MATH_STAND_IN, source, exports)
     user.write_bytes(user.read_bytes().replace(MATH_LIBRARY.encode(), MATH_STAND_IN.encode()))
 

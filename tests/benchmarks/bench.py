@@ -458,7 +458,7 @@ def main() -> None:
     text = f"Measured {datetime.now(UTC):%Y-%m-%d} on {machine()}; medians.\n\n{table.markdown()}\n"
     print(text)
     if options.write:
-        options.write.write_text(f"# Benchmarks\n\nMade by `make bench`.\n\n{text}")
+        options.write.write_text(f"# Benchmarks\n\nMade by `make bench`.\n\n{text}", encoding="utf-8")
 
 
 if __name__ == "__main__":

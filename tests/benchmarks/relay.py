@@ -56,7 +56,7 @@ def read(bootstrap: str, topic: str) -> str:
 
 def compare(directory: Path) -> None:
     network = ProjectNetwork("engine", directory)
-    (directory / "compose.yaml").write_text(PROJECT)
+    (directory / "compose.yaml").write_text(PROJECT, encoding="utf-8")
     cluster = read_compose([directory], ClusterOptions(control=None), environment={}, relay=network.relay_request)
     (relay,) = cluster.relays
     container = network.start_relay(relay)

@@ -83,7 +83,9 @@ def serving(command: str) -> Iterator[tuple[int, str]]:
 def used(pid: int) -> tuple[float, int]:
     """Return the CPU time in microseconds and the number of context switches, summed over all threads in a process and its children."""
     pids = [pid, *(child.pid for child in psutil.Process(pid).children(recursive=True))]
-    rows = [path.read_text().split() for process_id in pids for path in Path(f"/proc/{process_id}/task").glob("*/schedstat")]
+    rows = [
+        path.read_text(encoding="utf-8").split() for process_id in pids for path in Path(f"/proc/{process_id}/task").glob("*/schedstat")
+    ]
     return sum(int(row[0]) for row in rows) / 1_000, sum(int(row[2]) for row in rows)
 
 

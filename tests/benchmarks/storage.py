@@ -65,7 +65,7 @@ def _theirs_compacting(data_dir: Path) -> Iterator[tuple[str, Callable[[], float
     with apache_kafka.combined_node(log_dir, config={"log.cleaner.backoff.ms": "200"}) as bootstrap:
 
         def rate() -> float | None:
-            said = (data_dir / "apache.log").read_text(errors="replace")
+            said = (data_dir / "apache.log").read_text(errors="replace", encoding="utf-8")
             found = re.search(r"cleaned log compact-0 .*?\n.*?of log processed in [\d.,]+ seconds \(([\d.,]+) MB/sec\)", said, re.DOTALL)
             # Kafka's "MB" are MiB.
             return float(found[1].replace(",", "")) * 2**20 / 1e6 if found else None

@@ -15,7 +15,7 @@ sys.exit(7)
 
 
 def test_exec_counts_the_records_and_returns_the_exit_status(tmp_path):
-    (tmp_path / "shop.py").write_text(APPLICATION)
+    (tmp_path / "shop.py").write_text(APPLICATION, encoding="utf-8")
     command = [sys.executable, "-m", "kafkalab", "exec", "--topic", "orders", "--", sys.executable, "shop.py"]
     ended = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
     assert ended.returncode == 7, ended.stderr

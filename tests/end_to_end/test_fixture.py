@@ -15,6 +15,6 @@ def test_only_this_order_is_there(kafkalab, order):
 
 
 def test_each_test_gets_a_clean_cluster(tmp_path):
-    (tmp_path / "test_orders.py").write_text(TESTS)
+    (tmp_path / "test_orders.py").write_text(TESTS, encoding="utf-8")
     ended = subprocess.run([sys.executable, "-m", "pytest", "-q"], cwd=tmp_path, capture_output=True, text=True)
     assert "2 passed" in ended.stdout, ended.stdout + ended.stderr

@@ -50,13 +50,13 @@ def running(directory: Path, variables: dict[str, str], ready_message: str) -> I
     assert not is_healthy(directory)
     with log.open("w") as output, subprocess.Popen([IMAGE / "run"], env=environment | variables, stdout=output, stderr=output) as process:
         try:
-            wait_for(lambda: ready_message in log.read_text() or process.poll() is not None, ready_message, 120)
-            assert is_healthy(directory), log.read_text()
-            entry = json.loads(next(directory.glob("*.kafkalab-lab")).read_text())
+            wait_for(lambda: ready_message in log.read_text(encoding="utf-8") or process.poll() is not None, ready_message, 120)
+            assert is_healthy(directory), log.read_text(encoding="utf-8")
+            entry = json.loads(next(directory.glob("*.kafkalab-lab")).read_text(encoding="utf-8"))
             yield ControlClient(entry["url"], entry["token"])
         finally:
             process.terminate()
-    assert process.returncode == 0, log.read_text()
+    assert process.returncode == 0, log.read_text(encoding="utf-8")
     assert not is_healthy(directory)
 
 

@@ -14,13 +14,13 @@ PACKAGES = "python/Lib/site-packages"
 def make_bundle(folder: Path, *files: str) -> Path:
     for name in files:
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(name)
+        (folder / name).write_text(name, encoding="utf-8")
     return folder
 
 
 def add_wheel(bundle: Path, name: str, *files: str) -> None:
     make_bundle(bundle / PACKAGES, *files, f"{name}-1.0.dist-info/RECORD")
-    (bundle / PACKAGES / f"{name}-1.0.dist-info" / "RECORD").write_text("".join(f"{file},,\n" for file in files))
+    (bundle / PACKAGES / f"{name}-1.0.dist-info" / "RECORD").write_text("".join(f"{file},,\n" for file in files), encoding="utf-8")
 
 
 def test_libraries_and_wheels_get_their_texts(tmp_path: Path) -> None:

@@ -27,7 +27,7 @@ def run(*command: str | Path, folder: Path | None = None, **variables: str) -> s
 
 def write(path: Path, text: str = "the user's") -> Path:
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(text)
+    path.write_text(text, encoding="utf-8")
     path.chmod(0o755)
     return path
 
@@ -66,7 +66,7 @@ def test_a_directory_of_the_user_is_neither_made_an_environment_nor_removed(chec
     file = write(checkout / "mine" / name)
     assert run("make", "mine/stamps/venv", "VENV=mine", folder=checkout).returncode == status
     assert "Keeping mine" in run("make", "clean", "VENV=mine", folder=checkout).stdout
-    assert file.read_text() == "the user's"
+    assert file.read_text(encoding="utf-8") == "the user's"
     assert not (checkout / "mine" / "lib").exists()
 
 
@@ -95,14 +95,14 @@ def test_the_debian_package_replaces_no_link_that_the_user_made(tmp_path: Path, 
     link = tmp_path / "kafka-topics.sh"
     link.symlink_to("/opt/kafka/bin/kafka-topics.sh")
     write(tmp_path / "dpkg-query", f"#!/bin/sh\nexit {0 if is_of_a_package else 1}\n")
-    script = write(tmp_path / "preinst", (LINUX / "preinst").read_text().replace("LINKS", f"{tmp_path}/kafkalab {link}"))
+    script = write(tmp_path / "preinst", (LINUX / "preinst").read_text(encoding="utf-8").replace("LINKS", f"{tmp_path}/kafkalab {link}"))
     ended = run(script, "install", PATH=str(tmp_path))
     assert (ended.returncode, str(link) in ended.stderr) == (status, bool(status))
 
 
 @pytest.mark.parametrize(("launcher", "python"), [("linux/kafkalab.sh", "python/bin/PYTHON"), thorough("macos/launcher.sh", "PYTHON")])
 def test_the_command_of_an_installed_exec_keeps_the_variables_of_its_python(tmp_path: Path, launcher: str, python: str) -> None:
-    program = write(tmp_path / "kafkalab", (ROOT / "packaging" / launcher).read_text())
+    program = write(tmp_path / "kafkalab", (ROOT / "packaging" / launcher).read_text(encoding="utf-8"))
     write(tmp_path / python, f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
     shutil.copy(LINUX / "start.py", tmp_path)
     # Either variable would break a node's process.

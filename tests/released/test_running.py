@@ -28,13 +28,13 @@ def run(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     (tmp_path / "kafkalab").mkdir()
     code = tmp_path / "kafkalab" / "__init__.py"
-    code.write_text("KEPT = 1\nCHANGED = 1\n")
-    (tmp_path / "pytest.ini").write_text("[pytest]\n")
-    (tmp_path / "test_api.py").write_text(RELEASED_TESTS)
+    code.write_text("KEPT = 1\nCHANGED = 1\n", encoding="utf-8")
+    (tmp_path / "pytest.ini").write_text("[pytest]\n", encoding="utf-8")
+    (tmp_path / "test_api.py").write_text(RELEASED_TESTS, encoding="utf-8")
     git = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false"]
     for words in (["init"], ["add", "."], ["commit", "-m", "Release"]):
         subprocess.run([*git, *words], cwd=tmp_path, check=True, capture_output=True)
-    code.write_text("KEPT = 1\nCHANGED = 2\n")
+    code.write_text("KEPT = 1\nCHANGED = 2\n", encoding="utf-8")
     (tmp_path / "test_api.py").unlink()
 
     def run(*names, not_run=(), commit="HEAD"):

@@ -36,7 +36,7 @@ def audited(folder: Path, status: int, *arguments: str) -> tuple[str, dict[str, 
         text = process.communicate()[0]
     (folder / "audit.txt").write_text(text, encoding="utf-8")
     assert process.returncode == status, text
-    cases = {case["name"]: case for case in json.loads((folder / "audit.json").read_text())["cases"]}
+    cases = {case["name"]: case for case in json.loads((folder / "audit.json").read_text(encoding="utf-8"))["cases"]}
     # The audit leaves nothing behind except the recordings of failed cases.
     recordings = {Path(case["recording"]) for case in cases.values() if case["verdict"] == "failed" and case["recording"]}
     assert set((folder / "tmp").rglob("*")) == recordings | {path.parent for path in recordings}

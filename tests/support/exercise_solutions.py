@@ -30,7 +30,7 @@ class Solution(NamedTuple):
         create_folder(exercise, folder, self.starter)
         command = exercise.spec.starters[self.starter]
         path = folder / command[-1]
-        text = re.sub(r"(#|//) TODO.*", lambda _: self.code, path.read_text())
+        text = re.sub(r"(#|//) TODO.*", lambda _: self.code, path.read_text(encoding="utf-8"))
         for config in self.configs.split():
             client, _, setting = config.partition(".")
             name, value = map(json.dumps, setting.split("="))
@@ -38,7 +38,7 @@ class Solution(NamedTuple):
                 text = text.replace(f"var {client} =", f"{client}Config.put({name}, {value});\nvar {client} =")
             else:
                 text = text.replace(f"\n{client} =", f"\n{client}_config[{name}] = {value}\n{client} =")
-        path.write_text(text)
+        path.write_text(text, encoding="utf-8")
         return command
 
     def check(self, folder):

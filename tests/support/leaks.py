@@ -125,7 +125,7 @@ def _native_threads() -> set[str]:
 
 def _native_name(thread: str) -> str:
     with suppress(OSError):
-        return (_THREADS / thread / "comm").read_text(errors="replace").strip()
+        return (_THREADS / thread / "comm").read_text(errors="replace", encoding="utf-8").strip()
     return ""
 
 

@@ -13,8 +13,8 @@ ROOT = Path(__file__).parents[2]
 
 def failed_cases(folder: Path, source: str, *plugins: str) -> dict[str, bool]:
     """Run a test module with only the given plugins, and return whether each test failed, by its name without ``test_``."""
-    (folder / "test_cases.py").write_text(source)
-    (folder / "pytest.ini").write_text("[pytest]\nfilterwarnings = error\n")
+    (folder / "test_cases.py").write_text(source, encoding="utf-8")
+    (folder / "pytest.ini").write_text("[pytest]\nfilterwarnings = error\n", encoding="utf-8")
     variables = {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     command = [sys.executable, "-m", "pytest", *(f"-p{plugin}" for plugin in plugins), "--junit-xml=report.xml"]
     subprocess.run(command, cwd=folder, env=os.environ | variables, stdout=subprocess.DEVNULL)

@@ -127,5 +127,7 @@ def test_no_ui_code_displays_unescaped_text() -> None:
 
 
 def test_the_check_of_the_source_finds_each_kind_of_fault(tmp_path: Path) -> None:
-    (path := tmp_path / "view.py").write_text('QLabel(name)\nw.setToolTip(name)\nm.addAction(f"Go to {name}")\nw.setToolTip(tr("Ours"))')
+    (path := tmp_path / "view.py").write_text(
+        'QLabel(name)\nw.setToolTip(name)\nm.addAction(f"Go to {name}")\nw.setToolTip(tr("Ours"))', encoding="utf-8"
+    )
     assert [remedy for _, remedy in faults_in(path)] == ["label() or Label", "visible_lines", "caption"]

@@ -64,7 +64,7 @@ def hidden_failures(shell: str, script: str, directory: Path) -> list[str]:
     """Return the commands whose failure the script ignores, or after which it prints the environment."""
     (directory / "work").mkdir()
     fake = directory / "fake program"
-    fake.write_text(FAKE_PROGRAM)
+    fake.write_text(FAKE_PROGRAM, encoding="utf-8")
     fake.chmod(0o700)
     for word in set(re.findall(r"[a-z][\w.-]*", script)):
         (directory / word).symlink_to(fake)
@@ -72,7 +72,7 @@ def hidden_failures(shell: str, script: str, directory: Path) -> list[str]:
         (directory / "work" / word).symlink_to(fake)
     status, output = run(shell, script, directory)
     assert status == 0, output
-    calls = (directory / "calls.log").read_text().splitlines()
+    calls = (directory / "calls.log").read_text(encoding="utf-8").splitlines()
     assert calls
     outcomes = {call: run(shell, script, directory, call) for call in calls}
     return [call.strip() for call, (status, output) in outcomes.items() if status == 0 or SECRET in output]

@@ -32,7 +32,7 @@ def test_example(hang):
 @pytest.mark.parametrize("source", [HOLDS_THE_GIL, HANGS_AFTER_A_FAILURE], ids=["gil", "teardown"])
 def test_a_hang_that_pytest_timeout_cannot_interrupt(source, tmp_path, pytestconfig):
     path = tmp_path / "test_example.py"
-    path.write_text(source)
+    path.write_text(source, encoding="utf-8")
     command = [sys.executable, "-m", "pytest", "-p", "tests.support.watchdog", "--timeout=5", str(path)]
     result = subprocess.run(command, cwd=pytestconfig.rootpath, capture_output=True, text=True, timeout=120)
     assert result.returncode == 1

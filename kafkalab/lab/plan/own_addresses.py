@@ -70,7 +70,7 @@ def _interfaces_of_default_routes() -> list[str]:
     top of the interface list.
     """
     try:
-        lines = _ROUTES.read_text().splitlines()[1:]
+        lines = _ROUTES.read_text(encoding="utf-8").splitlines()[1:]
     except OSError:
         return []
     routes = [line.split() for line in lines]

@@ -125,8 +125,8 @@ def verdicts(cases: dict[str, Any], verdict: str) -> set[str]:
 
 
 def pids_in(folder: Path) -> list[int]:
-    wait_for(lambda: (folder / "pids").exists() and (folder / "pids").read_text().endswith(" "), "the program has started")
-    return [int(pid) for pid in (folder / "pids").read_text().split()]
+    wait_for(lambda: (folder / "pids").exists() and (folder / "pids").read_text(encoding="utf-8").endswith(" "), "the program has started")
+    return [int(pid) for pid in (folder / "pids").read_text(encoding="utf-8").split()]
 
 
 def test_a_quick_program_survives_a_moved_leader_and_not_a_failed_commit(tmp_path: Path) -> None:
@@ -206,13 +206,13 @@ def test_a_signal_leaves_nothing_behind(tmp_path: Path, name: str, status: int) 
         assert process.wait(WAIT_S) == status
         wait_for(lambda: all(map(has_ended, pids)) and not list((tmp_path / "tmp").iterdir()), "the processes and the folder are gone")
     if name == "SIGINT":
-        assert json.loads((tmp_path / "audit.json").read_text())["error"] == "The audit was interrupted."
+        assert json.loads((tmp_path / "audit.json").read_text(encoding="utf-8"))["error"] == "The audit was interrupted."
 
 
 @pytest.mark.thorough
 @pytest.mark.timeout(600)
 def test_a_job_that_stops_at_the_end_of_the_log_gets_its_feed_in_advance(tmp_path: Path) -> None:
-    (tmp_path / "orders.txt").write_text("first\nsecond\nthird\n")
+    (tmp_path / "orders.txt").write_text("first\nsecond\nthird\n", encoding="utf-8")
     options = ("--brokers", "1", "--topic", "invoices", "--feed", "orders=orders.txt", "--fault", "crash-after-commit,tombstone")
     text, cases = audited(tmp_path, 1, *options, "--", sys.executable, "-c", COPIES_BACKLOG)
     assert [case["verdict"] for case in cases.values()] == ["passed", "recovered", "failed"], text
@@ -251,7 +251,7 @@ def test_state_between_runs_is_inconclusive_until_it_is_reset(tmp_path: Path) ->
 @pytest.mark.parametrize(("behavior", "status"), [("correct", 0), ("commits early", 1)])
 def test_a_health_topic_neither_fails_a_service_nor_hides_its_losses(tmp_path: Path, behavior: str, status: int) -> None:
     exported = [{"partition": 0, "offset": n, "key": f"order-{n}", "value": "paid", "headers": {"region": "-eu"}} for n in range(30)]
-    (tmp_path / "orders.json").write_text(json.dumps(exported, indent=2))
+    (tmp_path / "orders.json").write_text(json.dumps(exported, indent=2), encoding="utf-8")
     options = ("--brokers", "1", "--topic", "orders:3", "--topic", "invoices", "--topic", "health", "--feed", "orders=orders.json")
     limits = ("--fault", "crash-after-commit", "--watch", "8", "--time-limit", "25")
     text, cases = audited(tmp_path, status, *options, *limits, "--", sys.executable, "-c", REPORTS_HEALTH, behavior)

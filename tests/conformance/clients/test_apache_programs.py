@@ -46,7 +46,7 @@ def lab() -> Iterator[Lab]:
 
 
 def properties(path: Path, settings: dict[str, object]) -> str:
-    path.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+    path.write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
     return str(path)
 
 

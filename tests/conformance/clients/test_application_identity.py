@@ -39,7 +39,7 @@ while producer.flush(0.1):
 def produce(script: Path, config: dict[str, Any], topic: str) -> str:
     """Run a script that writes one record, and return its pid."""
     script.parent.mkdir(exist_ok=True)
-    script.write_text(SCRIPT)
+    script.write_text(SCRIPT, encoding="utf-8")
     return subprocess.check_output([sys.executable, script, json.dumps(config), topic], text=True, timeout=60).strip()
 
 

@@ -55,7 +55,7 @@ class FileFlow:
         """
         if not self.sink.exists() or [*dict.fromkeys(value.decode() for value in self._reader.values())] != self.lines:
             return False
-        return {*self.lines} <= {f"line-{line.rpartition('line-')[2]}" for line in self.sink.read_text().splitlines()}
+        return {*self.lines} <= {f"line-{line.rpartition('line-')[2]}" for line in self.sink.read_text(encoding="utf-8").splitlines()}
 
     def counts(self) -> tuple[int, int]:
         """Return the number of items written and the number of duplicates in the topic."""

@@ -160,9 +160,9 @@ class ConnectTrial:
         """Run the operations behind the page's buttons."""
         api, seen = self.api, lambda: self.look().connectors["in"]
         wait_for(lambda: (seen().offsets, seen().topics) == (api.offsets("in"), api.topics("in")), "equal offsets and topics", WAIT_S)
-        times = files.sink.read_text().splitlines().count(files.lines[0])
+        times = files.sink.read_text(encoding="utf-8").splitlines().count(files.lines[0])
         api.reset_offsets("in")
-        wait_for(lambda: files.sink.read_text().splitlines().count(files.lines[0]) > times, "the first line again", WAIT_S)
+        wait_for(lambda: files.sink.read_text(encoding="utf-8").splitlines().count(files.lines[0]) > times, "the first line again", WAIT_S)
         api.set_target("out", "pause")
         api.delete("bad")
         self.expected["out"] = ["PAUSED"] * 2

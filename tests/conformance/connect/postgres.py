@@ -24,7 +24,7 @@ class Postgres:
         assert PROGRAMS is not None, "PostgreSQL is needed: apt-get install postgresql"
         self.port, self._bin, self._data, self._password = free_port(), PROGRAMS.parent, folder / "data", password
         self._as_owner: dict[str, Any] = {"cwd": folder}
-        (folder / "password").write_text(password)
+        (folder / "password").write_text(password, encoding="utf-8")
         if os.geteuid() == 0:
             # PostgreSQL refuses to run as root.
             shutil.chown(folder, USER)

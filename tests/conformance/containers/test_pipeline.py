@@ -81,7 +81,7 @@ def command_of(name: str, bootstrap: str, directory: Path, jars: str) -> list[st
 def run_pipeline(place: Layout | Literal["host"], directory: Path, jars: str) -> Picture:
     network = ProjectNetwork("engine" if place == "host" else place, directory)
     services = {f"kafka-{number}": broker(number) for number in (1, 2, 3)} | {name: {"build": "."} for name in STEPS}
-    (directory / "compose.yaml").write_text(yaml.safe_dump({"services": services}))
+    (directory / "compose.yaml").write_text(yaml.safe_dump({"services": services}), encoding="utf-8")
     cluster = read_compose([directory], ClusterOptions(control=None), environment={}, relay=network.relay_request)
     relays = {relay: network.start_relay(relay) for relay in cluster.relays}
     with running(cluster.options) as host:
@@ -107,7 +107,7 @@ def observe(host: ClusterHost, processes: dict[str, subprocess.Popen[bytes]], no
         return True
 
     def delivered() -> set[str]:
-        return set(notified.read_text().split())
+        return set(notified.read_text(encoding="utf-8").split())
 
     def statuses() -> dict[str, str]:
         return {summary.name: summary.status for summary in host.applications()}

@@ -65,14 +65,14 @@ def test_the_workers_of_a_secure_cluster_require_a_password_and_still_cooperate(
     with Lab(brokers=1, controllers=1, secure=True, config=TEST_SETTINGS) as lab:
         leader, follower = start_worker(lab, tmp_path), start_worker(lab, tmp_path)
         source, sink, access = tmp_path / "in.txt", tmp_path / "out.txt", lab.access
-        source.write_text("a line\n")
+        source.write_text("a line\n", encoding="utf-8")
         lab.create_connector("source", {"connector.class": "FileStreamSource", "file": source, "topic": "lines"})
         request = ("PUT", "/connectors/sink/config", {"connector.class": "FileStreamSink", "file": str(sink), "topics": "lines"})
         for url in on_each_address(follower):
             assert send(url, *request).status == send(url, *request, Authorization="Basic YWRtaW46").status == 401
         assert "signature" in send(leader, "POST", "/connectors/source/tasks", []).body["message"]
         wait_for(lambda: send(follower, *request, Authorization=authorization(access.login)).status < 300, "the sink connector")
-        wait_for(lambda: sink.read_text() == "a line\n", "the copied line")
+        wait_for(lambda: sink.read_text(encoding="utf-8") == "a line\n", "the copied line")
 
         with KafkaClient(access.bootstrap_servers, "watcher", security=access.security) as client:
             sighting = WorkerGroupInfo([f"{leader}/", f"{follower}/"], (), logins={leader: access.login})

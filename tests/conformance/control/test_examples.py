@@ -82,7 +82,7 @@ def test_an_example_passes_only_with_an_idempotent_producer(tmp_path, project, f
         subprocess.run([shutil.which("npm"), "install", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=directory, check=True)
     if failure:
         name, old, new = WITHOUT_IDEMPOTENCE[project]
-        (directory / name).write_text((directory / name).read_text().replace(old, new))
+        (directory / name).write_text((directory / name).read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
     check_run(project, directory, 3, failure)
 
 
@@ -96,7 +96,7 @@ def test_a_copied_test_passes_only_for_a_correct_client(tmp_path, language, rule
     source = re.sub(".*Run your producer or consumer here.*", lambda _: run_client, source).replace('"os"', '"os"; "os/exec"')
     (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / name).write_text(source, encoding="utf-8")
-    (tmp_path / "client.py").write_text(CLIENT.format(client_id=CLIENT_ID, count=count))
-    (tmp_path / "go.mod").write_text("module copied\n")
+    (tmp_path / "client.py").write_text(CLIENT.format(client_id=CLIENT_ID, count=count), encoding="utf-8")
+    (tmp_path / "go.mod").write_text("module copied\n", encoding="utf-8")
     shutil.copy(EXAMPLES / "junit" / "pom.xml", tmp_path)
     check_run(tool, tmp_path, 1, failure)

@@ -26,7 +26,7 @@ def test_an_inaccessible_file_takes_only_its_replica_offline_until_it_is_accessi
         # Simulate a directory name that cannot be used, such as `aux.events` on Windows. Putting a file at the directory's path has this
         # effect on every OS.
         taken = tmp_path / "broker-2" / "named-0"
-        taken.write_text("not a directory")
+        taken.write_text("not a directory", encoding="utf-8")
         lab.create_topic("named", 1, 3)
         lab.create_topic("t", 2, 3, {"min.insync.replicas": 2, "segment.bytes": 1 << 20})
         wait_for(lambda: in_sync("named", 0) == {1, 3}, "the replica that could not be made out of the ISR")

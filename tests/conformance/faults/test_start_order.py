@@ -62,13 +62,13 @@ def test_a_corrupt_file_stops_its_node_and_no_other(tmp_path: object, caplog: py
         lab.create_topic("orders", partitions=1, replication_factor=3)
         lab.stop(2)
         checkpoint = next(lab.data_dir.glob("*broker-2*/recovery-point-offset-checkpoint"))
-        checkpoint.write_text("0\n1\norders zero nonsense\n")
+        checkpoint.write_text("0\n1\norders zero nonsense\n", encoding="utf-8")
         with pytest.raises(HostError, match="recovery-point-offset-checkpoint"):
             lab.restart(2)
         assert lab.describe().node(2).state == "crashed"
         meta = next(lab.data_dir.glob("*broker-3*/meta.properties"))
         lab.stop(3)
-        meta.write_text("version=1\ncluster.id=somebody-elses\nnode.id=3\ndirectory.id=AAAAAAAAAAAAAAAAAAAAAw\n")
+        meta.write_text("version=1\ncluster.id=somebody-elses\nnode.id=3\ndirectory.id=AAAAAAAAAAAAAAAAAAAAAw\n", encoding="utf-8")
         with pytest.raises(HostError, match=r"meta\.properties"):
             lab.restart(3)
         assert lab.describe().node(1).is_running

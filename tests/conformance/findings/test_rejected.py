@@ -31,7 +31,7 @@ def test_applications_that_share_a_client_id_get_their_own_findings(tmp_path: Pa
     with Lab(brokers=1, controllers=1, combined=True) as lab:
         lab.create_topic("orders", 1, 1, {"max.message.bytes": 1_000})
         for name, size in (("photos.py", 2_000), ("photos.py", 2_000), ("scans.py", 3_000), ("notes.py", 10)):
-            (tmp_path / name).write_text(WRITER)
+            (tmp_path / name).write_text(WRITER, encoding="utf-8")
             subprocess.run([sys.executable, tmp_path / name, lab.bootstrap_servers, "orders", str(size)], check=True, timeout=WAIT_S)
         assert sorted(finding.application for finding in lab.findings(client="rdkafka")) == ["photos.py", "scans.py"]
         (finding,) = lab.findings(app="scans.py")

@@ -70,7 +70,7 @@ def running(lab, script, start_offset):
 )
 def test_the_records_between_two_runs_are_reported(lab, tmp_path, program, options, setting):
     script = tmp_path / "sorter.py"
-    script.write_text(program.format(options=options))
+    script.write_text(program.format(options=options), encoding="utf-8")
     with running(lab, script, 0):
         pass
     for offset in range(1, 4):

@@ -450,7 +450,7 @@ def test_two_applications_in_one_group(lab, patients, topic, tmp_path):
     patients.consumer("reader", wide)
     config = {"bootstrap.servers": lab.bootstrap_servers, "group.id": topic}
     script = tmp_path / "mailer.py"
-    script.write_text(f"from confluent_kafka import Consumer; c = Consumer({config}); c.subscribe([{wide!r}]); c.poll()")
+    script.write_text(f"from confluent_kafka import Consumer; c = Consumer({config}); c.subscribe([{wide!r}]); c.poll()", encoding="utf-8")
     process = patients.enter_context(subprocess.Popen([sys.executable, script]))
     patients.callback(process.kill)
     assert "mailer.py" in patients.found("group-id-reused").text

@@ -66,7 +66,8 @@ def settings(folder: Path, quorum: str, port: int = 9093) -> Path:
     shown = f"CONTROLLER://127.0.0.1:{port}"
     file.write_text(
         f"process.roles=controller\nnode.id=7\nlog.dirs={folder}/a,{folder}/b\ncontroller.listener.names=CONTROLLER\n"
-        f"listeners={shown}\nadvertised.listeners={shown}\n{quorum}\n"
+        f"listeners={shown}\nadvertised.listeners={shown}\n{quorum}\n",
+        encoding="utf-8",
     )
     return file
 
@@ -105,7 +106,9 @@ def files_of(tools: Tools, folder: Path) -> dict[str, str]:
             found[name] = "\n".join(re.findall(r"^\| (.*)$", likened_lines(said), re.MULTILINE))
         else:
             # Skip the date in the properties file header.
-            found[name] = likened_lines("\n".join(sorted(line for line in path.read_text().splitlines() if not line.startswith("#"))))
+            found[name] = likened_lines(
+                "\n".join(sorted(line for line in path.read_text(encoding="utf-8").splitlines() if not line.startswith("#")))
+            )
     return found
 
 
@@ -143,7 +146,7 @@ def test_an_apache_controller_starts_on_a_kafkalab_directory(tools: Tools, tmp_p
     node = ApacheNode(7, "controller", {}, {"controller.quorum.bootstrap.servers": f"{address[0]}:{address[1]}"}, address[1])
     process = ApacheProcess(tmp_path, CLUSTER_ID, [node])
     file = settings(tmp_path / "ours", asked, address[1])
-    file.write_text(file.read_text() + f"log.dirs={process.log_dir(7)}\n")
+    file.write_text(file.read_text(encoding="utf-8") + f"log.dirs={process.log_dir(7)}\n", encoding="utf-8")
     flags = ["--standalone", "-r", release, "-S", "SCRAM-SHA-256=[name=alice,password=secret,iterations=4096]"]
     result = CliRunner().invoke(commands, ["format", "-t", CLUSTER_ID, "-c", str(file), *flags])
     assert result.exit_code == 0, result.output

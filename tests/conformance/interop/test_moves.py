@@ -23,7 +23,7 @@ pytestmark = [
 def reassign(cluster: MixedCluster, tools: Tools, file: Path, assignments: Sequence[Sequence[int]], *flags: str) -> None:
     """Reassign the partitions of ``orders`` to the given replicas, and wait for the reassignment to complete."""
     partitions = [{"topic": "orders", "partition": number, "replicas": list(replicas)} for number, replicas in enumerate(assignments)]
-    file.write_text(json.dumps({"version": 1, "partitions": partitions}))
+    file.write_text(json.dumps({"version": 1, "partitions": partitions}), encoding="utf-8")
     words = ("--bootstrap-server", cluster.bootstrap_servers, "--reassignment-json-file", str(file))
     tools.succeed("reassign-partitions", *words, "--execute", *flags)
 

@@ -72,7 +72,7 @@ class MixedQuorum:
         """Return the output of ``kafka-metadata-quorum describe --status``, waiting until a node can respond."""
         controllers = ",".join(f"{host}:{port}" for host, port in self.voters.values())
         patience = self.theirs.log_dir(THEIRS).with_name("patience.properties")
-        patience.write_text("default.api.timeout.ms=4000\nrequest.timeout.ms=2000\n")
+        patience.write_text("default.api.timeout.ms=4000\nrequest.timeout.ms=2000\n", encoding="utf-8")
         asked = ("--command-config", str(patience), "--bootstrap-controller", controllers, "describe", "--status")
 
         def told() -> dict[str, str] | None:

@@ -55,7 +55,7 @@ class Cluster:
 
     def options(self, server: str, properties: dict[str, str]) -> list[str]:
         file = self.folder / "client.properties"
-        file.write_text("".join(f"{key}={value}\n" for key, value in escaped(properties).items()))
+        file.write_text("".join(f"{key}={value}\n" for key, value in escaped(properties).items()), encoding="utf-8")
         return ["--bootstrap-server", server, "--command-config", str(file)]
 
 

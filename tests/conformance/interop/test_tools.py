@@ -35,7 +35,7 @@ def plan(tmp_path: Path) -> Callable[..., str]:
     def write(*partitions: tuple[str, int, list[int]]) -> str:
         file = tmp_path / f"plan-{len(list(tmp_path.iterdir()))}.json"
         listed = [{"topic": topic, "partition": partition, "replicas": replicas} for topic, partition, replicas in partitions]
-        file.write_text(json.dumps({"version": 1, "partitions": listed}))
+        file.write_text(json.dumps({"version": 1, "partitions": listed}), encoding="utf-8")
         return str(file)
 
     return write
@@ -152,9 +152,9 @@ def test_records_and_consumer_groups(twins: Twins, tmp_path: Path) -> None:
         twins.settled("^read:0:", "get-offsets", AT_BROKERS, "--topic", "read", "--time", time)
     twins.settled("<dir of 1>", "log-dirs", AT_BROKERS, "--describe", "--topic-list", "read")
     file = tmp_path / "offsets.json"
-    file.write_text(json.dumps({"version": 1, "partitions": [{"topic": "read", "partition": 0, "offset": 2}]}))
+    file.write_text(json.dumps({"version": 1, "partitions": [{"topic": "read", "partition": 0, "offset": 2}]}), encoding="utf-8")
     assert twins.alike("delete-records", AT_BROKERS, "--offset-json-file", str(file)).code == 0
-    file.write_text(json.dumps({"version": 1, "partitions": [{"topic": "read", "partition": 0, "offset": 99}]}))
+    file.write_text(json.dumps({"version": 1, "partitions": [{"topic": "read", "partition": 0, "offset": 99}]}), encoding="utf-8")
     twins.alike("delete-records", AT_BROKERS, "--offset-json-file", str(file))
     assert twins.alike("get-offsets", AT_BROKERS, "--topic", "read", "--time", "earliest").out == "read:0:2"
 

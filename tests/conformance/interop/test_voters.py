@@ -42,7 +42,7 @@ class Quorum:
         self._asked = ("--bootstrap-controller", ",".join(f"{host}:{port}" for host, port in addresses))
         # The tool still tries to contact removed voters, so keep it from waiting for them.
         self._patience = directory / "patience.properties"
-        self._patience.write_text("default.api.timeout.ms=4000\nrequest.timeout.ms=2000\n")
+        self._patience.write_text("default.api.timeout.ms=4000\nrequest.timeout.ms=2000\n", encoding="utf-8")
 
     def status(self) -> dict[str, str]:
         said = self._tools.run("metadata-quorum", "--command-config", str(self._patience), *self._asked, "describe", "--status")
@@ -75,7 +75,7 @@ class Quorum:
 
 
 def directory_id(log_dir: Path) -> str:
-    text = (log_dir / META_PROPERTIES_FILE).read_text()
+    text = (log_dir / META_PROPERTIES_FILE).read_text(encoding="utf-8")
     return text.partition("directory.id=")[2].split()[0].replace("\\", "")
 
 

@@ -278,7 +278,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ToolCluster]:
 
 @pytest.mark.parametrize("tool", LINES)
 def test_a_tool_prints_what_kafkas_prints(kafka: Tools, cluster: ToolCluster, tool: str) -> None:
-    (cluster.files / "topic.properties").write_text("segment.ms=600000\nmax.message.bytes : 5000\n")
+    (cluster.files / "topic.properties").write_text("segment.ms=600000\nmax.message.bytes : 5000\n", encoding="utf-8")
     words = {**cluster.words, "ID": json_lines(cluster.run("topics $B --list --topic orders --json"))[0]["topic_id"]}
     if tool == "delegation-tokens":
         words["HMAC"] = json_lines(cluster.run(f"{tool} $ALICE --create --max-life-time-period -1 --json"))[0]["hmac"]

@@ -79,8 +79,8 @@ def compact_with_kafka(directory: Path) -> None:
     with apache_kafka.combined_node(directory, config=config):
         deadline = time.monotonic() + WAIT_S
         checkpoint = directory / "cleaner-offset-checkpoint"
-        while any(f"{topic} 0 " not in checkpoint.read_text() for topic in TOPICS):
-            assert time.monotonic() < deadline, checkpoint.read_text()
+        while any(f"{topic} 0 " not in checkpoint.read_text(encoding="utf-8") for topic in TOPICS):
+            assert time.monotonic() < deadline, checkpoint.read_text(encoding="utf-8")
             time.sleep(0.2)
 
 
@@ -132,7 +132,9 @@ def test_compaction_results_match_apache_kafka(tmp_path: Path) -> None:
     compact_with_ours(ours)
 
     def checkpoint(directory: Path) -> list[str]:
-        return sorted(line for line in (directory / "cleaner-offset-checkpoint").read_text().splitlines() if line.startswith(TOPICS))
+        return sorted(
+            line for line in (directory / "cleaner-offset-checkpoint").read_text(encoding="utf-8").splitlines() if line.startswith(TOPICS)
+        )
 
     assert checkpoint(ours) == checkpoint(theirs)
     same_bytes = 0

@@ -32,10 +32,13 @@ def test_java_connects_with_the_copied_program_and_each_store(tmp_path: Path) ->
     with Lab(1, 1, tmp_path / "my cluster", secure=True) as lab:
         lab.create_topic("orders", 1)
         program, changed, login = tmp_path / "Produce.java", tmp_path / "changed.properties", lab.access.login
-        program.write_text(LANGUAGES["Java"](Sample(lab.bootstrap_servers, "orders", access=lab.access)))
+        program.write_text(LANGUAGES["Java"](Sample(lab.bootstrap_servers, "orders", access=lab.access)), encoding="utf-8")
         assert "written to orders-0@0" in run(*apache_kafka.java_client(str(program)))
         for name, kind in (("truststore.p12", "PKCS12\nssl.truststore.password=changeit"), ("ca.pem", "PEM")):
-            changed.write_text(login.properties_file.read_text().replace("truststore.jks", name).replace("=JKS", f"={kind}"))
+            changed.write_text(
+                login.properties_file.read_text(encoding="utf-8").replace("truststore.jks", name).replace("=JKS", f"={kind}"),
+                encoding="utf-8",
+            )
             assert "orders" in topics(lab.bootstrap_servers, changed)
         assert "orders" in topics(lab.own_bootstrap_servers, login.folder / "kafkalab-node.properties")
 

@@ -35,7 +35,7 @@ def connect(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 
 def restart(node_id: int, *lines: str) -> None:
     run_tool("server-stop", "--node-id", str(node_id))
-    Path(f"{node_id}.properties").write_text("\n".join(lines))
+    Path(f"{node_id}.properties").write_text("\n".join(lines), encoding="utf-8")
     assert command("kafka-server-start.sh", "-daemon", f"{node_id}.properties").returncode == 0
 
 
@@ -56,7 +56,7 @@ def test_records_of_every_phase_are_there_at_the_end(connect: str) -> None:
 
     restart(0, *broker, f"zookeeper.connect={connect}")
     write("zookeeper")
-    Path("format.properties").write_text("\n".join(controller))
+    Path("format.properties").write_text("\n".join(controller), encoding="utf-8")
     assert run_tool("storage", "format", f"--cluster-id={znode(connect, '/cluster/id')['id']}", "-c", "format.properties").code == 0
     restart(3000, *controller, *migrates, "inter.broker.listener.name=PLAINTEXT")
     restart(0, *broker, *quorum, *migrates, "inter.broker.protocol.version=3.9")

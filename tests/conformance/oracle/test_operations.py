@@ -255,7 +255,9 @@ def test_quorum(same: Same, kafka: Tools, lab: Lab, tmp_path: Path) -> None:
     for view in ("--status", "--replication", "--re --hu"):
         same("metadata-quorum", f"describe {view}", mask=moving)
         compare(kafka, "metadata-quorum", f"--bootstrap-controller {lab.describe().node(101).address} describe {view}", mask=moving)
-    (tmp_path / "meta.properties").write_text(f"version=1\nnode.id=101\ncluster.id={lab.cluster_id}\ndirectory.id=AAAAAAAAAAAAAAAAAAABBA")
+    (tmp_path / "meta.properties").write_text(
+        f"version=1\nnode.id=101\ncluster.id={lab.cluster_id}\ndirectory.id=AAAAAAAAAAAAAAAAAAABBA", encoding="utf-8"
+    )
     lines = ["node.id=101", "process.roles=controller", f"log.dirs={tmp_path}", "controller.listener.names=controller"]
     lines.append(f"listeners=CONTROLLER://{lab.describe().node(101).address}")
     for count in range(len(lines) + 1):

@@ -54,7 +54,9 @@ def terminal(line: str, status: int) -> Iterator[None]:
 
 
 def wait_for_lines(file: str, lines: list[str]) -> None:
-    wait_for(lambda: os.path.exists(file) and Path(file).read_text().splitlines() == lines, f"{lines} in {file}", PATIENCE_S)
+    wait_for(
+        lambda: os.path.exists(file) and Path(file).read_text(encoding="utf-8").splitlines() == lines, f"{lines} in {file}", PATIENCE_S
+    )
 
 
 def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -80,7 +82,7 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
     }
     os.mkdir("config")
     for name, lines in files.items():
-        Path(f"config/{name}.properties").write_text("".join(f"{line}\n" for line in lines))
+        Path(f"config/{name}.properties").write_text("".join(f"{line}\n" for line in lines), encoding="utf-8")
     at = f"--bootstrap-server {broker}"
     consume = f"bin/kafka-console-consumer.sh {at} --from-beginning --timeout-ms {PATIENCE_S * 1000}"
 
@@ -115,7 +117,7 @@ def test_a_killed_worker_of_a_secure_lab_continues_with_its_files(tmp_path: Path
     monkeypatch.chdir(tmp_path)
     provide_jars(JavaKind.CONNECT)
     os.mkdir("plugins")
-    Path("in.txt").write_text("one\n")
+    Path("in.txt").write_text("one\n", encoding="utf-8")
     with Lab(brokers=1, controllers=1, secure=True) as lab:
         worker = lab.start_connect(plugins="plugins", timeout=PATIENCE_S)
         lab.create_connector("in", {"connector.class": "FileStreamSource", "file": "in.txt", "topic": "lines"}, timeout=PATIENCE_S)
@@ -125,4 +127,4 @@ def test_a_killed_worker_of_a_secure_lab_continues_with_its_files(tmp_path: Path
         run("echo two >> in.txt")
         assert lab.restart_java(worker.name, PATIENCE_S).url == worker.url
         # Connect provides at-least-once delivery, so the first line may be duplicated.
-        wait_for(lambda: Path("out.txt").read_text().endswith("one\ntwo\n"), "the second line", PATIENCE_S)
+        wait_for(lambda: Path("out.txt").read_text(encoding="utf-8").endswith("one\ntwo\n"), "the second line", PATIENCE_S)

@@ -371,7 +371,7 @@ def both(tmp_path_factory: pytest.TempPathFactory) -> tuple[Answers, Answers]:
     ports = {"broker_port": free_port(), "controller_port": free_port()}
     cluster_id = reader.meta_properties.cluster_id
     plan = {"version": 1, "cluster_id": cluster_id, "host": "127.0.0.1", "nodes": {"1": {"roles": ["broker", "controller"], **ports}}}
-    (data_dir / "cluster.json").write_text(json.dumps(plan))
+    (data_dir / "cluster.json").write_text(json.dumps(plan), encoding="utf-8")
     with (
         Lab(brokers=1, controllers=1, combined=True, data_dir=data_dir, config=CONFIG) as lab,
         RawClient(lab.bootstrap_servers) as client,

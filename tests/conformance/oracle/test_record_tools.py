@@ -150,7 +150,7 @@ PRODUCE = "producer-perf-test --topic load --num-records 20 --throughput -1"
     ],
 )
 def test_measuring_tools(kafka: Tools, lab: Lab, tmp_path: Path, line: str) -> None:
-    (payloads := tmp_path / "payloads").write_text(",a,,b,")
+    (payloads := tmp_path / "payloads").write_text(",a,,b,", encoding="utf-8")
     compare(kafka, *line.replace("$B", lab.bootstrap_servers).replace("$F", str(payloads)).split(" ", 1), mask=MEASURED)
 
 
@@ -204,7 +204,8 @@ def test_storage(kafka: Tools, tmp_path: Path) -> None:
         (tmp_path / f"{side}.properties").write_text(
             "process.roles=broker,controller\nnode.id=1\ncontroller.listener.names=CONTROLLER\n"
             "listeners=PLAINTEXT://127.0.0.1:1,CONTROLLER://127.0.0.1:2\ncontroller.quorum.bootstrap.servers=127.0.0.1:2\n"
-            f"log.dirs={tmp_path / side}\n"
+            f"log.dirs={tmp_path / side}\n",
+            encoding="utf-8",
         )
     config = f"-c {tmp_path}/@@.properties"
     form = f"format {config} -t MkU3OEVBNTcwNTJENDM2Qg"

@@ -84,12 +84,12 @@ def test_cuts_and_kills_work_and_lose_nothing(tmp_path: Path, protocol: str, mec
 @pytest.mark.expects_warnings
 def test_both_ends_explain_why_a_node_cannot_log_in(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = tmp_path / "server jaas.conf"
-    file.write_text(f"inside.KafkaServer {{\n{jaas('PLAIN', username='node', password='one', user_node='one')}\n}};")
+    file.write_text(f"inside.KafkaServer {{\n{jaas('PLAIN', username='node', password='one', user_node='one')}\n}};", encoding="utf-8")
     monkeypatch.setenv("KAFKA_OPTS", f'-Xmx1g -Djava.security.auth.login.config="{file}"')
     settings = between_nodes(tmp_path, "SASL_PLAINTEXT", "PLAIN") | of_listener("INSIDE", {"plain.sasl.jaas.config": ""})
     with Lab(brokers=1, controllers=1, config=settings) as lab:
         failures = Failures(lab)
-        file.write_text(file.read_text().replace('"one"', '"another"'))
+        file.write_text(file.read_text(encoding="utf-8").replace('"one"', '"another"'), encoding="utf-8")
         lab.add_broker()
         lab.create_topic("orders", partitions=1, replication_factor=2)
         assert "fetcher" in failures.wait("wrong_password", str(file)).client_id

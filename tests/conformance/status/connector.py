@@ -73,4 +73,4 @@ class SinkConnector(Service):
 
     @property
     def processed(self) -> set[int]:
-        return set(map(int, re.findall(r"\bid=(\d+)", self._file.read_text())))
+        return set(map(int, re.findall(r"\bid=(\d+)", self._file.read_text(encoding="utf-8"))))

@@ -165,7 +165,7 @@ class Program(Service):
 
     @property
     def output(self) -> str:
-        return "".join(log.read_text(errors="replace") for log in sorted(self._directory.glob("instance-*/output.log")))
+        return "".join(log.read_text(errors="replace", encoding="utf-8") for log in sorted(self._directory.glob("instance-*/output.log")))
 
     @property
     def processed(self) -> set[int]:

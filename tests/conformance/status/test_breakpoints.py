@@ -86,7 +86,7 @@ def breakpoint_in_transaction(lab: Lab, streams: Subject, port: int, log: Path) 
         debugger.stdin.flush()
 
     def hits() -> int:
-        return log.read_text().count("Breakpoint hit")
+        return log.read_text(encoding="utf-8").count("Breakpoint hit")
 
     def has_transaction() -> bool:
         lab.flush_telemetry()
@@ -97,9 +97,9 @@ def breakpoint_in_transaction(lab: Lab, streams: Subject, port: int, log: Path) 
         return has_transaction()
 
     command = [shutil.which("jdb"), "-J-XX:TieredStopAtLevel=1", "-attach", f"127.0.0.1:{port}"]
-    with log.open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output, text=True) as debugger:
+    with log.open("w", encoding="utf-8") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output, text=True) as debugger:
         try:
-            wait_for(lambda: "Initializing jdb" in log.read_text(), "jdb has attached", TIMEOUT_S)
+            wait_for(lambda: "Initializing jdb" in log.read_text(encoding="utf-8"), "jdb has attached", TIMEOUT_S)
             while True:
                 before = hits()
                 wait_for(feed_until_open, "a transaction is open", TIMEOUT_S)

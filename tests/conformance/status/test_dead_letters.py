@@ -131,4 +131,4 @@ def test_connect(lab, tmp_path):
     wait_for(lambda: bool(members(lab, "connect-archive") - before), "the corrected task", TIMEOUT_S)
     letter = resend(lab, "orders", "parked")
     assert (letter.framework, letter.exception_name) == ("Kafka Connect", "DataException") and letter.message
-    wait_for(lambda: "not JSON" in file.read_text(), "the resent record", TIMEOUT_S)
+    wait_for(lambda: "not JSON" in file.read_text(encoding="utf-8"), "the resent record", TIMEOUT_S)

@@ -84,7 +84,7 @@ def test_a_broker_is_an_ephemeral_znode_whose_czxid_is_its_epoch(lab: Lab) -> No
     node = lab.describe().node(2)
     assert stat.ephemeralOwner and stat.czxid == node.broker_epoch
     assert json.loads(data)["endpoints"] == [f"PLAINTEXT://{node.address}"]
-    assert {"version=0", "broker.id=2"} <= set((lab.data_dir / "broker-2" / "meta.properties").read_text().splitlines())
+    assert {"version=0", "broker.id=2"} <= set((lab.data_dir / "broker-2" / "meta.properties").read_text(encoding="utf-8").splitlines())
 
 
 @pytest.mark.expects_warnings

@@ -37,13 +37,13 @@ def classpath(version: str = VERSION, profile: str = "") -> str:
     """
     asked_for = hashlib.sha256(_POM.read_bytes() + profile.encode()).hexdigest()[:12]
     cache = _CACHE_DIR / f"apache-kafka-{version}-{asked_for}.classpath"
-    jars = cache.read_text().strip().split(os.pathsep) if cache.exists() else []
+    jars = cache.read_text(encoding="utf-8").strip().split(os.pathsep) if cache.exists() else []
     if not jars or not all(os.path.exists(jar) for jar in jars):
         cache.parent.mkdir(parents=True, exist_ok=True)
         command = ["mvn", "-q", "-f", str(_POM), "dependency:build-classpath", f"-Dkafka.version={version}", f"-Dmdep.outputFile={cache}"]
         done = subprocess.run([*command, *(["-P", profile] if profile else [])], capture_output=True, text=True, check=False)
         assert done.returncode == 0, f"Maven cannot fetch Apache Kafka {version} (KAFKA_VERSION, like {FOLLOWED_VERSION}):\n{done.stdout}"
-        jars = cache.read_text().strip().split(os.pathsep)
+        jars = cache.read_text(encoding="utf-8").strip().split(os.pathsep)
     # Any other SLF4J binding would override slf4j-simple.
     return os.pathsep.join(jar for jar in jars if "log4j-slf4j" not in jar and "reload4j" not in jar)
 
@@ -109,7 +109,7 @@ class ApacheKafka:
             settings["inter.broker.listener.name"] = "PLAINTEXT"
         self.directory.mkdir(parents=True, exist_ok=True)
         path = self.directory / f"{node_id}.properties"
-        path.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+        path.write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
         if (self.directory / f"node-{node_id}" / "meta.properties").exists():
             return
         command = java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", str(path))
@@ -171,7 +171,7 @@ def combined_node(log_dir: Path, *, node_id: int = 1, config: Mapping[str, str] 
         **(config or {}),
     }
     properties = log_dir.parent / f"{log_dir.name}.properties"
-    properties.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+    properties.write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
     if not (log_dir / "meta.properties").exists():
         command = java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", str(properties), version=version)
         subprocess.run(command, check=True, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
@@ -183,9 +183,9 @@ def combined_node(log_dir: Path, *, node_id: int = 1, config: Mapping[str, str] 
         process = subprocess.Popen(command, stdout=log, stderr=log)
     try:
         deadline = time.monotonic() + START_TIMEOUT_S
-        while "Kafka Server started" not in said.read_text(errors="replace"):
-            assert process.poll() is None, f"Apache Kafka ended:\n{said.read_text(errors='replace')[-4000:]}"
-            assert time.monotonic() < deadline, f"Apache Kafka did not start:\n{said.read_text(errors='replace')[-4000:]}"
+        while "Kafka Server started" not in said.read_text(errors="replace", encoding="utf-8"):
+            assert process.poll() is None, f"Apache Kafka ended:\n{said.read_text(errors='replace', encoding='utf-8')[-4000:]}"
+            assert time.monotonic() < deadline, f"Apache Kafka did not start:\n{said.read_text(errors='replace', encoding='utf-8')[-4000:]}"
             time.sleep(0.05)
         yield f"127.0.0.1:{port}"
     finally:

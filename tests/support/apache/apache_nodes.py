@@ -90,7 +90,7 @@ class ApacheProcess:
     @property
     def log(self) -> str:
         """The nodes' log output so far, across all restarts."""
-        return self._log_file.read_text(errors="replace") if self._log_file.exists() else ""
+        return self._log_file.read_text(errors="replace", encoding="utf-8") if self._log_file.exists() else ""
 
     def lines(self, *words: str) -> list[str]:
         """Return the log lines that contain all of the given words."""
@@ -114,7 +114,7 @@ class ApacheProcess:
         files = []
         for node in self.nodes:
             file = self._directory / f"apache-{node.node_id}.properties"
-            file.write_text(node.properties(self.log_dir(node.node_id)))
+            file.write_text(node.properties(self.log_dir(node.node_id)), encoding="utf-8")
             files.append(str(file))
         # Tune for startup time rather than peak performance; the classpath comes from Maven. Each broker's cleaner takes 128 MiB, and three
         # cleaners must fit into the old generation, which is two thirds of the heap.

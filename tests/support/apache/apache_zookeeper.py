@@ -29,7 +29,7 @@ class ApacheServer:
 
     @property
     def log(self) -> str:
-        return self.log_file.read_text(errors="replace")
+        return self.log_file.read_text(errors="replace", encoding="utf-8")
 
     def wait(self, is_ready: Callable[[], bool]) -> None:
         wait_for(lambda: self.process.poll() is not None or is_ready(), f"a server at {self.address}", START_TIMEOUT_S)
@@ -62,7 +62,7 @@ def zk_cli(connect: str, *lines: str) -> str:
 @contextmanager
 def _server(main: str, file: Path, settings: Mapping[str, object], port: int, *, is_tuned: bool = False) -> Iterator[ApacheServer]:
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+    file.write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
     words = [word for word in java_39(main, str(file)) if not (is_tuned and "TieredStopAtLevel" in word)]
     log_file = file.with_suffix(".log")
     with log_file.open("w") as log:
@@ -90,7 +90,7 @@ def apache_zookeeper(
         for number in numbers:
             data_dir, port = directory / f"zookeeper-{number}", free_port()
             data_dir.mkdir(parents=True, exist_ok=True)
-            (data_dir / "myid").write_text(str(number))
+            (data_dir / "myid").write_text(str(number), encoding="utf-8")
             settings = {"dataDir": data_dir.as_posix(), "clientPort": port, **common}
             main = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
             started.append(stack.enter_context(_server(main, data_dir.with_suffix(".cfg"), settings, port, is_tuned=is_tuned)))

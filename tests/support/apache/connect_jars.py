@@ -46,7 +46,7 @@ def mirror_for(home: Path) -> Iterator[list[str]]:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         mirror = f"<id>own</id><mirrorOf>central</mirrorOf><url>http://127.0.0.1:{server.server_port}</url>"
         (home / ".m2").mkdir()
-        (home / ".m2" / "settings.xml").write_text(f"<settings><mirrors><mirror>{mirror}</mirror></mirrors></settings>")
+        (home / ".m2" / "settings.xml").write_text(f"<settings><mirrors><mirror>{mirror}</mirror></mirrors></settings>", encoding="utf-8")
         try:
             yield asked
         finally:

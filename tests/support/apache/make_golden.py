@@ -62,7 +62,9 @@ def server_properties(broker: str, controller: str) -> dict[str, str]:
 def format_storage(log_dir: Path, config: dict[str, str], version: str) -> Path:
     """Format a log directory, and return the node's properties file."""
     properties = log_dir.with_suffix(".properties")
-    properties.write_text("".join(f"{name}={value}\n" for name, value in {**config, "log.dirs": log_dir.as_posix()}.items()))
+    properties.write_text(
+        "".join(f"{name}={value}\n" for name, value in {**config, "log.dirs": log_dir.as_posix()}.items()), encoding="utf-8"
+    )
     arguments = ("format", "--standalone", "--cluster-id", CLUSTER_ID, "--config", str(properties))
     subprocess.run(java("kafka.tools.StorageTool", *arguments, version=version), check=True, stdout=subprocess.DEVNULL)
     return properties
@@ -76,7 +78,7 @@ def running_node(properties: Path) -> Iterator[subprocess.Popen[bytes]]:
     with log.open("w") as output, subprocess.Popen(command, stdout=output, stderr=output) as process:
         try:
             wait_for(lambda: process.poll() is not None or b"Kafka Server started" in log.read_bytes(), "Kafka to start", START_TIMEOUT_S)
-            assert process.poll() is None, log.read_text(errors="replace")
+            assert process.poll() is None, log.read_text(errors="replace", encoding="utf-8")
             yield process
         finally:
             process.kill()
@@ -171,7 +173,7 @@ def read_metadata_end_offset(tools: Tools, log_dir: Path) -> int:
 
 
 def wait_for_checkpoint(file: Path, entry: str) -> None:
-    wait_for(lambda: entry in file.read_text().splitlines(), f"'{entry}' in {file.name}", TIMEOUT_S)
+    wait_for(lambda: entry in file.read_text(encoding="utf-8").splitlines(), f"'{entry}' in {file.name}", TIMEOUT_S)
 
 
 def without_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:

@@ -16,8 +16,9 @@ def resolve(coordinates: list[str]) -> list[Path]:
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "pom.xml").write_text(
             "<project><modelVersion>4.0.0</modelVersion><groupId>kafkalab</groupId><artifactId>jars</artifactId><version>1</version>"
-            f"<dependencies>{''.join(template.format(*name.split(':')) for name in coordinates)}</dependencies></project>"
+            f"<dependencies>{''.join(template.format(*name.split(':')) for name in coordinates)}</dependencies></project>",
+            encoding="utf-8",
         )
         goal = ["dependency:build-classpath", "-DincludeScope=runtime", "-Dmdep.outputFile=jars.txt"]
         subprocess.run(["mvn", "-q", "-B", "--strict-checksums", *goal], cwd=folder, check=True)
-        return [Path(path) for path in Path(folder, "jars.txt").read_text().split(os.pathsep)]
+        return [Path(path) for path in Path(folder, "jars.txt").read_text(encoding="utf-8").split(os.pathsep)]

@@ -50,4 +50,4 @@ class Program:
     @property
     def said(self) -> str:
         """The complete lines of output so far."""
-        return self._output.read_text(errors="replace").rpartition("\n")[0]
+        return self._output.read_text(errors="replace", encoding="utf-8").rpartition("\n")[0]

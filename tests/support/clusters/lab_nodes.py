@@ -79,7 +79,7 @@ class LabNodes:
         """Write the node's equivalent ``server.properties``, for tools that need one."""
         file = self._directory / f"lab-{node_id}.properties"
         settings = {**self._config, **identity_settings(self._specs[node_id])}
-        file.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+        file.write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
         return file
 
     @property

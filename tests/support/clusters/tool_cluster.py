@@ -51,7 +51,7 @@ class ToolCluster:
         """The options with which a tool logs in."""
         path = self.files / f"login-{next(self._marks)}.properties"
         jaas = f'{_SCRAM} username="{user}" password="{password}" {more};'
-        path.write_text(f"security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-256\nsasl.jaas.config={jaas}\n")
+        path.write_text(f"security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-256\nsasl.jaas.config={jaas}\n", encoding="utf-8")
         return shlex.join(["--bootstrap-server", self._secured, "--command-config", str(path)])
 
     def run(self, line: str, stdin: str = "") -> Said:

@@ -39,9 +39,9 @@ class FakeDocker:
         self.directory = directory
         directory.mkdir()
         if sys.platform == "win32":
-            (directory / "docker.cmd").write_text(f'@"{sys.executable}" -I "{__file__}" "{directory}" %*\n')
+            (directory / "docker.cmd").write_text(f'@"{sys.executable}" -I "{__file__}" "{directory}" %*\n', encoding="utf-8")
         else:
-            (directory / "docker").write_text(f'#!/bin/sh\nexec "{sys.executable}" -I "{__file__}" "{directory}" "$@"\n')
+            (directory / "docker").write_text(f'#!/bin/sh\nexec "{sys.executable}" -I "{__file__}" "{directory}" "$@"\n', encoding="utf-8")
             (directory / "docker").chmod(0o755)
         (directory / "calls").touch()
         self.answer()
@@ -51,7 +51,7 @@ class FakeDocker:
 
     def calls(self, subcommand: str) -> list[list[str]]:
         """Return the arguments of each call that has this word."""
-        lines = (self.directory / "calls").read_text().split("\n")[:-1]
+        lines = (self.directory / "calls").read_text(encoding="utf-8").split("\n")[:-1]
         return [words for words in map(json.loads, lines) if subcommand in words]
 
     def arguments(self, subcommand: str) -> list[list[str]]:
@@ -72,7 +72,7 @@ def _main(directory: Path, words: list[str]) -> int | str:
 
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: log(["signal"]))
-    answers = json.loads((directory / "answers").read_text().split("\n")[-2])
+    answers = json.loads((directory / "answers").read_text(encoding="utf-8").split("\n")[-2])
     if "up" in words:
         log(["pid", str(os.getpid())])
     log(words)
@@ -86,7 +86,7 @@ def _main(directory: Path, words: list[str]) -> int | str:
         sys.stdout.write("last words of up\n")
         return answers["up_status"]
     if "run" in words:
-        is_misled = not answers["has_host_gateway"] and "extra_hosts: " in Path(words[4]).read_text()
+        is_misled = not answers["has_host_gateway"] and "extra_hosts: " in Path(words[4]).read_text(encoding="utf-8")
         return 113 if is_misled else answers["run_status"]
     if "--short" in words and not answers["compose_version"]:
         return "unknown command"

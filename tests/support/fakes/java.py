@@ -58,7 +58,7 @@ class JavaMachine:
     def install_java(self, version: str, place: str = "bin") -> Path:
         java = self.folder / place / "java"
         java.parent.mkdir(parents=True, exist_ok=True)
-        java.write_text(f"#!{sys.executable} -IS{_PROGRAM.replace('VERSION', version)}")
+        java.write_text(f"#!{sys.executable} -IS{_PROGRAM.replace('VERSION', version)}", encoding="utf-8")
         java.chmod(0o755)
         return java
 
@@ -91,7 +91,7 @@ def java_machine(folder: Path) -> Iterator[JavaMachine]:
     )
     (folder / "java").mkdir()
     for kind in ("connect", "word-count"):
-        (folder / "java" / f"{kind}.txt").write_text(pins)
+        (folder / "java" / f"{kind}.txt").write_text(pins, encoding="utf-8")
     find_spec = importlib.util.find_spec
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server, pytest.MonkeyPatch.context() as patch:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()

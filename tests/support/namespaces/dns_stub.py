@@ -42,4 +42,4 @@ if __name__ == "__main__":
         os.write(1, b"ready\n")
         while True:
             query, client = server.recvfrom(512)
-            server.sendto(answer(query, json.loads(Path(sys.argv[2]).read_text())), client)
+            server.sendto(answer(query, json.loads(Path(sys.argv[2]).read_text(encoding="utf-8"))), client)

@@ -84,7 +84,7 @@ class Container:
 
     @property
     def log(self) -> str:
-        return self._log.read_text(errors="replace")
+        return self._log.read_text(errors="replace", encoding="utf-8")
 
 
 class ProjectNetwork:
@@ -103,9 +103,9 @@ class ProjectNetwork:
         setup = f"ip link add name br-0123456789ab address 02:00:00:00:00:01 type bridge && ip addr add {GATEWAY}/16 dev br-0123456789ab"
         setup += f" && ip link set br-0123456789ab up && ip addr add {host}/32 dev lo"
         subprocess.run([*self.prefix, "sh", "-ec", setup], check=True)
-        (directory / "resolv.conf").write_text(f"nameserver {GATEWAY}\noptions ndots:0\n")
-        (directory / "hosts").write_text(f"127.0.0.1 localhost\n{host} host.docker.internal\n")
-        (directory / "relay.py").write_text(relay_source())
+        (directory / "resolv.conf").write_text(f"nameserver {GATEWAY}\noptions ndots:0\n", encoding="utf-8")
+        (directory / "hosts").write_text(f"127.0.0.1 localhost\n{host} host.docker.internal\n", encoding="utf-8")
+        (directory / "relay.py").write_text(relay_source(), encoding="utf-8")
         self._publish_names()
         _started([*self.prefix, sys.executable, "-I", str(Path(__file__).with_name("dns_stub.py")), GATEWAY, str(directory / "names.json")])
 
@@ -116,7 +116,7 @@ class ProjectNetwork:
 
     def _publish_names(self) -> None:
         draft = self._directory / "names.draft"
-        draft.write_text(json.dumps(self._names))
+        draft.write_text(json.dumps(self._names), encoding="utf-8")
         draft.replace(self._directory / "names.json")
 
     def add(self, service: str, aliases: Iterable[str] = (), *, name: str = "", has_reverse_name: bool = True) -> Container:

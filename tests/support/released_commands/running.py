@@ -140,7 +140,7 @@ def _write_files(directory: Path) -> None:
     shutil.copytree(HERE / "files", directory, dirs_exist_ok=True)
     ports = {"@PORT@": free_port(), "@CONTROLLER_PORT@": free_port()}
     for path in (directory / "server.properties", directory / "docker-compose.yml"):
-        path.write_text(re.sub(r"@[A-Z_]+@", lambda name: str(ports[name[0]]), path.read_text()))
+        path.write_text(re.sub(r"@[A-Z_]+@", lambda name: str(ports[name[0]]), path.read_text(encoding="utf-8")), encoding="utf-8")
     python = shlex.quote(sys.executable)
     scripts = {
         **{

@@ -19,7 +19,7 @@ SUFFIX = ".exe" if sys.platform == "win32" else ""
 def executable(path: Path, text: str = "") -> Path:
     path = path.with_name(path.name + SUFFIX)
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(text)
+    path.write_text(text, encoding="utf-8")
     path.chmod(0o755)
     return path
 

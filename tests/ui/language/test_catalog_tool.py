@@ -16,7 +16,7 @@ def test_translations_are_filled_kept_and_dropped_with_their_texts(tmp_path):
     (root / "resources" / "translations").mkdir(parents=True)
     (root / "kafkalab").mkdir()
     module = root / "kafkalab" / "keys.py"
-    module.write_text(SOURCE)
+    module.write_text(SOURCE, encoding="utf-8")
     catalogs = Catalogs("ko", root)
     assert catalogs.missing() == [str(OPEN), str(KEYS)]
 
@@ -28,7 +28,7 @@ def test_translations_are_filled_kept_and_dropped_with_their_texts(tmp_path):
     assert Catalogs("ko", root).missing() == []
 
     module.unlink()
-    module.with_name("moved.py").write_text(SOURCE.replace('tr("<Open> {name}", "verb"), ', ""))
+    module.with_name("moved.py").write_text(SOURCE.replace('tr("<Open> {name}", "verb"), ', ""), encoding="utf-8")
     Catalogs("ko", root).update()
     assert [path.name for path in catalogs.folder.iterdir()] == ["moved_ko.ts"]
     assert Catalogs("ko", root).known == {KEYS: "키 {n}개"}

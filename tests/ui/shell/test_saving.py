@@ -26,7 +26,7 @@ def parent(qtbot: QtBot) -> QWidget:
 
 def test_an_added_suffix_does_not_replace_a_file_without_a_question(parent: QWidget, tmp_path: Path) -> None:
     chosen: list[Path] = []
-    (tmp_path / "mine.json").write_text("mine")
+    (tmp_path / "mine.json").write_text("mine", encoding="utf-8")
     ask_path(parent, "table.csv", TABLE_FILTERS, chosen.append)
     (dialog,) = parent.findChildren(QFileDialog)
     dialog.fileSelected.emit(str(tmp_path / "mine"))
@@ -41,10 +41,10 @@ def test_an_added_suffix_does_not_replace_a_file_without_a_question(parent: QWid
 
 def test_a_picture_that_cannot_be_made_leaves_the_file(qtbot: QtBot, tmp_path: Path) -> None:
     qtbot.addWidget(view := QWidget())
-    (path := tmp_path / "notes.txt").write_text("mine")
+    (path := tmp_path / "notes.txt").write_text("mine", encoding="utf-8")
     with pytest.raises(OSError, match="Could not save the image"):
         write_picture(view, path, "view")
-    assert path.read_text() == "mine"
+    assert path.read_text(encoding="utf-8") == "mine"
 
 
 def test_copying_drops_separators_from_figures_only() -> None:

@@ -143,7 +143,7 @@ def test_the_end_of_the_session_stops_the_cluster_gracefully(qtbot: QtBot, tmp_p
     settings_file = tmp_path / "window.ini"
     assert run(options, settings_file=settings_file, on_shown=watch) == 0
     assert markers == [True]
-    assert "layout" in settings_file.read_text()
+    assert "layout" in settings_file.read_text(encoding="utf-8")
 
 
 @pytest.mark.integration
@@ -152,7 +152,7 @@ def test_a_node_that_apache_kafka_left_is_shown_as_it_is_and_not_written_to(
 ) -> None:
     (tmp_path / "kafka-logs").mkdir()
     identity = "version=1\nnode.id=5\ncluster.id=MkU3OEVBNTcwNTJENDM2Qk\n"
-    (tmp_path / "kafka-logs" / "meta.properties").write_text(identity)
+    (tmp_path / "kafka-logs" / "meta.properties").write_text(identity, encoding="utf-8")
     asked: list[str] = []
     monkeypatch.setattr(CommandGateway, "change_traffic", lambda *_: asked.append("traffic"))
 

@@ -224,7 +224,7 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
     yield "clusters", page
     page.reject()
     # Windows allows only a few of these characters in file names.
-    (path := folder / "file\u202e&Z.jsonl").write_text('{"key": "import\\u202e\\n<b>x</b>", "value": "v"}\n')
+    (path := folder / "file\u202e&Z.jsonl").write_text('{"key": "import\\u202e\\n<b>x</b>", "value": "v"}\n', encoding="utf-8")
     dialog = ImportDialog(context, "orders", path)
     dialog.present()
     live.wait(lambda: dialog.preview.model().rowCount())

@@ -46,7 +46,7 @@ SMALL = ClusterOptions(brokers=1, controllers=1, combined=True, port=0, identify
 
 @pytest.fixture
 def home(qtbot: QtBot, tmp_path: Path) -> Path:
-    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n[offers]\ntour=false\nconnect=false\nkill=false\n")
+    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n[offers]\ntour=false\nconnect=false\nkill=false\n", encoding="utf-8")
     return tmp_path
 
 
@@ -269,7 +269,7 @@ def test_a_compose_cluster_is_reopened_without_running_the_files_commands(home: 
     marker = home / "marker"
     kafka = {"image": "bitnami/kafka", "ports": [f"{free_port()}:9092"], "environment": ["KAFKA_CFG_NODE_ID=0"]}
     setup = {"image": "bitnami/kafka", "depends_on": ["kafka"], "command": ["sh", "-c", f"touch {marker.as_posix()}"]}
-    path.write_text(json.dumps({"services": {"kafka": kafka, "setup": setup}}))
+    path.write_text(json.dumps({"services": {"kafka": kafka, "setup": setup}}), encoding="utf-8")
 
     def script(user: User) -> Steps:
         yield user.sees("store")

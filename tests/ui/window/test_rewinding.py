@@ -219,7 +219,7 @@ def test_a_saved_recording_opens_by_a_drop_and_a_foreign_file_is_rejected(
 ) -> None:
     context, path, foreign = scene.window.context, tmp_path / "kill.kafkalab", tmp_path / "foreign.kafkalab"
     recordings.offer(context)
-    foreign.write_text("<html>")
+    foreign.write_text("<html>", encoding="utf-8")
     handle_drop(context, [foreign], QPoint())
     qtbot.waitUntil(lambda: "is not a KafkaLab recording" in scene.window.stage.banner.text(), timeout=WAIT_MS)
     save(context, path, contents=False)

@@ -70,7 +70,7 @@ def test_a_deleted_item_does_not_return_and_a_later_one_of_the_old_version_is_ad
 
 
 def test_old_values_that_were_edited_by_hand_are_kept(tmp_path: Path) -> None:
-    (tmp_path / "window.ini").write_text("[records]\nfilters={broken\n[templates]\nt\\value=[1, 2]\n")
+    (tmp_path / "window.ini").write_text("[records]\nfilters={broken\n[templates]\nt\\value=[1, 2]\n", encoding="utf-8")
     assert settings_in(tmp_path).open_saved_items().under("") == {"records/filters": "{broken", "templates/t/value": "[1, 2]"}
 
 

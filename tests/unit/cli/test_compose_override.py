@@ -70,7 +70,7 @@ REPLACED = ("kafka.main", "zookeeper", "registry")
 def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     for name, text in FILES.items():
         (tmp_path / "shop" / name).parent.mkdir(exist_ok=True)
-        (tmp_path / "shop" / name).write_text(text)
+        (tmp_path / "shop" / name).write_text(text, encoding="utf-8")
     monkeypatch.chdir(tmp_path / "shop")
     return tmp_path / "shop"
 
@@ -109,7 +109,7 @@ def command_in(override: str, line: int) -> list[str]:
 def test_only_the_kafka_services_change(config: Config, tmp_path: Path, directory: str, arguments: list[str]) -> None:
     os.chdir(directory)
     override = printed(*arguments)
-    (tmp_path / "override.yaml").write_text(override)
+    (tmp_path / "override.yaml").write_text(override, encoding="utf-8")
     before = config(*arguments)
     after = config(*command_in(override, 2)[2:-2], str(tmp_path / "override.yaml"))
     assert after["name"] == before["name"]
@@ -124,7 +124,9 @@ def test_only_the_kafka_services_change(config: Config, tmp_path: Path, director
 def test_a_relay_keeps_only_the_names_and_volumes(config: Config, tmp_path: Path) -> None:
     options = ProjectOptions().resolved()
     relays = read_compose(options.files, relay=relay_request("172.17.0.1", 24000)).relays
-    (tmp_path / "override.yaml").write_text(override_text(options.read(), relays, "172.17.0.1", {"kafka.main": ["/var/lib/kafka/data"]}))
+    (tmp_path / "override.yaml").write_text(
+        override_text(options.read(), relays, "172.17.0.1", {"kafka.main": ["/var/lib/kafka/data"]}), encoding="utf-8"
+    )
     merged = config(*options.arguments(), "-f", str(tmp_path / "override.yaml"))
     relay = merged["services"]["kafka.main"]
     assert set(relay) == {"image", "entrypoint", "command", "healthcheck", "configs", "labels", "volumes", "container_name", "networks"}
@@ -137,7 +139,7 @@ def test_a_relay_keeps_only_the_names_and_volumes(config: Config, tmp_path: Path
 @pytest.mark.integration
 def test_the_printed_command_starts_the_cluster_that_the_relay_expects() -> None:
     Path("one.yaml").write_text(
-        "services: {kafka: {image: apache/kafka, environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092'}}}"
+        "services: {kafka: {image: apache/kafka, environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092'}}}", encoding="utf-8"
     )
     port = free_port()
     override = printed("-f", "one.yaml", "--relay-host", "127.0.0.1", "--relay-port", str(port))

@@ -37,7 +37,7 @@ UP = [sys.executable, "-m", "kafkalab", "compose", "up", "--headless", "--port",
 @pytest.fixture(autouse=True)
 def docker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeDocker:
     (tmp_path / "shop").mkdir()
-    (tmp_path / "shop" / "compose.yaml").write_text(PROJECT)
+    (tmp_path / "shop" / "compose.yaml").write_text(PROJECT, encoding="utf-8")
     monkeypatch.chdir(tmp_path / "shop")
     fake = FakeDocker(tmp_path / "bin")
     monkeypatch.setenv("PATH", f"{fake.directory}{os.pathsep}{os.environ['PATH']}")
@@ -64,7 +64,7 @@ def test_ctrl_c_stops_only_what_was_started(docker: FakeDocker) -> None:
     override = Path(words[4])
     assert words[:4] == ["compose", "-f", os.path.abspath("compose.yaml"), "-f"]
     assert words[5:] == ["-p", "store", "up", "--build", "-t", "3", "billing", "kafka"]
-    assert "/var/lib/kafka/data" in override.read_text()
+    assert "/var/lib/kafka/data" in override.read_text(encoding="utf-8")
     assert os.listdir() == ["compose.yaml"]
     assert docker.arguments("stop") == [["--timeout", "3", "billing", "kafka"]]
     assert docker.calls("signal") == []
@@ -111,7 +111,7 @@ def test_a_failing_up_ends_the_command_with_its_status(docker: FakeDocker) -> No
 def test_an_engine_may_define_the_hosts_name_itself(docker: FakeDocker) -> None:
     docker.answer(has_host_gateway=False, up_status=0)
     assert subprocess.run(UP, capture_output=True, timeout=WAIT_S, check=False).returncode == 0
-    assert "extra_hosts: " not in Path(docker.calls("up")[0][4]).read_text()
+    assert "extra_hosts: " not in Path(docker.calls("up")[0][4]).read_text(encoding="utf-8")
 
 
 @needs_signals
@@ -144,7 +144,7 @@ class TestSecondCommand:
     @pytest.mark.parametrize("options", [["-p", "other"], ["-f", "shop/compose.yaml"]])
     def test_another_project_does_not_get_them(self, docker: FakeDocker, options: list[str]) -> None:
         Path("shop").mkdir()
-        Path("shop/compose.yaml").write_text(PROJECT)
+        Path("shop/compose.yaml").write_text(PROJECT, encoding="utf-8")
         assert CliRunner().invoke(commands, ["compose", *options, "restart"]).exit_code == 125
         assert docker.calls("compose") == []
 
@@ -162,7 +162,7 @@ class TestSecondCommand:
         self, docker: FakeDocker, session: SessionLock, default: str, options: list[str], files: list[str]
     ) -> None:
         own = Path("compose.yaml").rename("kafka.yaml").absolute()
-        Path("compose.yaml").write_text(f"services:\n  {default}")
+        Path("compose.yaml").write_text(f"services:\n  {default}", encoding="utf-8")
         session.publish(ProjectOptions((own, Path("override.yaml"))), ["kafka"], "localhost:19092")
         result = CliRunner().invoke(commands, ["compose", *options, "up"])
         assert [Path(word).name for word in docker.calls("up")[0][2::2]] == files

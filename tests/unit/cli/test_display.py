@@ -48,7 +48,7 @@ def test_a_library_that_qt_cannot_load_is_named_without_a_traceback(tmp_path: Pa
 def test_all_missing_libraries_are_named_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_apt: bool, snapshot: str) -> None:
     listing = ("libEGL.so.1 => not found", "libc.so.6 => /lib/libc.so.6", "libxcb-cursor.so.0 => not found", "libEGL.so.1 => not found")
     for name in ("ldd", "apt-get")[: 1 + has_apt]:
-        (tmp_path / name).write_text("#!/bin/sh\n" + "".join(f"echo '{line}'\n" for line in listing))
+        (tmp_path / name).write_text("#!/bin/sh\n" + "".join(f"echo '{line}'\n" for line in listing), encoding="utf-8")
         (tmp_path / name).chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(display, "_is_reachable", lambda name: True)

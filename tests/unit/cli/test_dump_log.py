@@ -151,14 +151,14 @@ def test_an_unknown_version_in_the_transaction_index_is_an_error(tmp_path: Path)
 
 
 def test_small_files_of_a_log_directory(tmp_path: Path) -> None:
-    (tmp_path / "recovery-point-offset-checkpoint").write_text("0\n1\norders 0 5\n")
-    (tmp_path / "leader-epoch-checkpoint").write_text("0\n1\n3 17\n")
-    (tmp_path / "meta.properties").write_text("#\nversion=1\n")
+    (tmp_path / "recovery-point-offset-checkpoint").write_text("0\n1\norders 0 5\n", encoding="utf-8")
+    (tmp_path / "leader-epoch-checkpoint").write_text("0\n1\n3 17\n", encoding="utf-8")
+    (tmp_path / "meta.properties").write_text("#\nversion=1\n", encoding="utf-8")
     lines, errors, status = dumped(tmp_path)
     assert lines[1::2] == ["epoch: 3 startOffset: 17", "#", f"Dumping {tmp_path / 'recovery-point-offset-checkpoint'}"]
     assert "topic: orders partition: 0 offset: 5" in lines
-    (tmp_path / "leader-epoch-checkpoint").write_text("0\n2\n3 17\n")
-    (tmp_path / "notes.txt").write_text("foreign")
+    (tmp_path / "leader-epoch-checkpoint").write_text("0\n2\n3 17\n", encoding="utf-8")
+    (tmp_path / "notes.txt").write_text("foreign", encoding="utf-8")
     _, errors, status = dumped(tmp_path, tmp_path / "notes.txt")
     assert status == EXIT_BROKEN
     assert "expected 2 entries" in errors[0]
@@ -193,7 +193,7 @@ def test_the_command_line_dumps(tmp_path: Path) -> None:
 
 def test_a_missing_file_is_reported_and_the_rest_still_printed(tmp_path: Path) -> None:
     (tmp_path / "empty").mkdir()
-    (tmp_path / "meta.properties").write_text("version=1\n")
+    (tmp_path / "meta.properties").write_text("version=1\n", encoding="utf-8")
     absent, misspelt, empty, there = (tmp_path / name for name in (f"{0:020}.log", "meta.propertis", "empty", "meta.properties"))
     lines, errors, status = dumped(absent, misspelt, empty, there)
     assert status == EXIT_BROKEN

@@ -45,7 +45,8 @@ class Place:
         config.write_text(
             (f"process.roles={roles}\n" if roles else "") + f"node.id=7\nlog.dirs={self.a},{self.b}\ncontroller.listener.names=CONTROLLER\n"
             "listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093\n"
-            f"advertised.listeners=PLAINTEXT://127.0.0.1:9092\n{quorum}"
+            f"advertised.listeners=PLAINTEXT://127.0.0.1:9092\n{quorum}",
+            encoding="utf-8",
         )
         result = CliRunner().invoke(commands, ["format", "-t", CLUSTER_ID, "-c", str(config), *arguments])
         return result.exit_code, result.stdout, result.stderr

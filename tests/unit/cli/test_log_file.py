@@ -47,7 +47,7 @@ def run(path: Path, stderr: int) -> tuple[str, str]:
 def test_lost_output_goes_to_the_file(tmp_path: Path) -> None:
     path = tmp_path / "logs" / "kafkalab.log"
     assert run(path, subprocess.DEVNULL)[0] == str(path)
-    assert path.read_text().split() == ["own", "child"]
+    assert path.read_text(encoding="utf-8").split() == ["own", "child"]
 
 
 def test_output_to_a_pipe_is_not_redirected(tmp_path: Path) -> None:
@@ -60,14 +60,14 @@ def test_a_large_log_is_rotated_at_the_start(tmp_path: Path) -> None:
     path = tmp_path / "kafkalab.log"
     path.write_bytes(b"x" * (SIZE_MAX_BYTES + 1))
     run(path, subprocess.DEVNULL)
-    assert path.read_text().split() == ["own", "child"]
+    assert path.read_text(encoding="utf-8").split() == ["own", "child"]
     assert path.with_suffix(".old.log").stat().st_size == SIZE_MAX_BYTES + 1
 
 
 def test_the_log_is_rotated_while_the_program_and_its_child_run(tmp_path: Path) -> None:
     path = tmp_path / "kafkalab.log"
     subprocess.run([sys.executable, "-c", LONG_RUN, str(path)], cwd=Path(__file__).parents[3], stderr=subprocess.DEVNULL, check=True)
-    assert path.read_text().split() == ["own", "child"]
+    assert path.read_text(encoding="utf-8").split() == ["own", "child"]
     assert path.with_suffix(".old.log").stat().st_size == SIZE_MAX_BYTES + 1
 
 

@@ -52,7 +52,7 @@ def printed(result):
 @pytest.mark.parametrize(("suffix", "login"), [("jsonl", "$B"), ("csv", "$ALICE")])
 def test_a_topic_is_seeded_and_exported(cluster, tmp_path, suffix, login):
     cluster.change(f"topics $B --create --topic {suffix} --partitions 2 --config retention.ms=-1")
-    (tmp_path / "in.jsonl").write_text("\n".join(map(json.dumps, RECORDS)))
+    (tmp_path / "in.jsonl").write_text("\n".join(map(json.dumps, RECORDS)), encoding="utf-8")
     assert printed(run(f"import in.jsonl --topic {suffix} {login} --dry-run", cluster)) == RECORDS
     assert f"Wrote 3 records to {suffix}." in run(f"import in.jsonl --topic {suffix} {login}", cluster).output
     assert read_to_end(cluster.lab.bootstrap_servers, suffix) == [b'{"n": 10.50}', None]
@@ -75,7 +75,7 @@ def test_a_topic_is_seeded_and_exported(cluster, tmp_path, suffix, login):
 def test_what_the_topic_would_reject_is_found_before_anything_is_written(cluster, tmp_path, setting, second, reason):
     topic = setting.partition("=")[0]
     cluster.change(f"topics $B --create --topic {topic} --partitions 1 --config {setting}")
-    (tmp_path / "in.jsonl").write_text('{"key": "k", "value": "v"}\n' + json.dumps(second))
+    (tmp_path / "in.jsonl").write_text('{"key": "k", "value": "v"}\n' + json.dumps(second), encoding="utf-8")
     result = run(f"import in.jsonl --topic {topic} $B", cluster)
     assert (result.exit_code, "Line 2" in result.output, reason in result.output) == (1, True, True)
     assert cluster.run(f"get-offsets $B --topic {topic}").everything.strip() == f"{topic}:0:0"
@@ -85,7 +85,7 @@ def test_what_the_topic_would_reject_is_found_before_anything_is_written(cluster
 def test_values_are_encoded_with_the_subject_of_the_topic(cluster, tmp_path, registry):
     registry.add("framed-value", {"type": "record", "name": "A", "fields": [{"name": "n", "type": "int"}]})
     cluster.change("topics $B --create --topic framed --partitions 1")
-    (tmp_path / "in.csv").write_text("n\n7\n")
+    (tmp_path / "in.csv").write_text("n\n7\n", encoding="utf-8")
     assert run(f"import in.csv --topic framed $B --value-format registry --schema-registry {registry.url}", cluster).exit_code == 0
     assert read_to_end(cluster.lab.bootstrap_servers, "framed") == [b"\0\0\0\0\1\x0e"]
     assert printed(run(f"export - --topic framed $B --schema-registry {registry.url}", cluster))[0]["value_decoded"] == {"n": 7}
@@ -93,7 +93,7 @@ def test_values_are_encoded_with_the_subject_of_the_topic(cluster, tmp_path, reg
 
 @pytest.mark.parametrize("content", ["7,a\n8,b\n", "Ida,Rome\nJo,Bern\n", "id;a,b\n1;c,d\n", "Sales\nid,n\n1,2\n3,n/a\nTotal,2\n"])
 def test_an_ambiguous_import_is_rejected_with_the_flags_that_resolve_it(tmp_path, content):
-    (tmp_path / "in.csv").write_text(content)
+    (tmp_path / "in.csv").write_text(content, encoding="utf-8")
     refused = run("import in.csv --dry-run")
     assert (refused.exit_code, printed(refused)) == (1, [])
     flags = re.findall(r"If that is correct, use (.*?)\. If not", refused.output)
@@ -103,18 +103,18 @@ def test_an_ambiguous_import_is_rejected_with_the_flags_that_resolve_it(tmp_path
 @pytest.mark.integration
 def test_an_export_replaces_a_file_only_when_told_and_only_when_complete(cluster, tmp_path):
     path = tmp_path / "out.csv"
-    path.write_text("mine")
+    path.write_text("mine", encoding="utf-8")
     assert "--overwrite" in run("export out.csv --topic orders $B", cluster).output
     assert "No file was written" in run("export out.csv --topic orders $B --overwrite --partition 9", cluster).output
-    assert (list(tmp_path.iterdir()), path.read_text()) == ([path], "mine")
+    assert (list(tmp_path.iterdir()), path.read_text(encoding="utf-8")) == ([path], "mine")
     assert run("export out.csv --topic orders $B --overwrite", cluster).exit_code == 0
-    assert "topic,partition" in path.read_text()
+    assert "topic,partition" in path.read_text(encoding="utf-8")
 
 
 @pytest.mark.integration
 @pytest.mark.parametrize("command", ["export -", "import in.jsonl"])
 def test_a_similar_name_is_suggested_for_a_missing_topic(cluster, tmp_path, command):
-    (tmp_path / "in.jsonl").write_text('{"key": "a", "value": "b"}\n')
+    (tmp_path / "in.jsonl").write_text('{"key": "a", "value": "b"}\n', encoding="utf-8")
     result = run(f"{command} --topic order $B", cluster)
     assert result.exit_code == 1 and result.output.endswith(" Did you mean orders?\n")
     assert "Did you mean" not in run(f"{command} --topic xyz $B", cluster).output
@@ -145,9 +145,9 @@ def test_a_missing_partition_is_told_from_a_missing_topic(cluster):
     ids=["avro", "protobuf", "json"],
 )
 def test_the_columns_that_a_schema_wants_as_text_are_named(tmp_path, name, schema):
-    (tmp_path / name).write_text(schema)
-    (tmp_path / "a.csv").write_text("n,zip,zip2\n1,80331,true\n")
-    (tmp_path / "b.csv").write_text("n,zip,zip2\n1.5,a,b\n")
+    (tmp_path / name).write_text(schema, encoding="utf-8")
+    (tmp_path / "a.csv").write_text("n,zip,zip2\n1,80331,true\n", encoding="utf-8")
+    (tmp_path / "b.csv").write_text("n,zip,zip2\n1.5,a,b\n", encoding="utf-8")
     told = re.search(r"columns as text: (.*)\. See --text-columns", run(f"import a.csv --dry-run --value-format {name}").output)[1]
     assert sorted(told.split(", ")) == ["zip", "zip2"]
     assert run(f"import a.csv --dry-run --value-format {name} --text-columns '{told}'").exit_code == 0
@@ -157,7 +157,7 @@ def test_the_columns_that_a_schema_wants_as_text_are_named(tmp_path, name, schem
 
 
 def test_a_misspelled_text_column_raises_a_warning(tmp_path):
-    (tmp_path / "a.csv").write_text(",id,zip\n0,1,80331\n")
+    (tmp_path / "a.csv").write_text(",id,zip\n0,1,80331\n", encoding="utf-8")
     refused = run("import a.csv --dry-run --text-columns zpi,id")
     assert (refused.exit_code, printed(refused)) == (1, [])
     assert "text columns, but are not in the table: zpi." in refused.output
@@ -204,7 +204,7 @@ def test_stdin_is_read_without_qt():
 @pytest.mark.integration
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /dev/full")
 def test_a_full_disk_behind_stdout_is_one_message(tmp_path):
-    (tmp_path / "a.txt").write_text("one\n")
+    (tmp_path / "a.txt").write_text("one\n", encoding="utf-8")
     command = [sys.executable, "-m", "kafkalab", "import", "a.txt", "--dry-run"]
     with open("/dev/full", "wb") as full:
         done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, text=True, check=False)

@@ -112,7 +112,7 @@ def test_a_temporary_directory_is_removed(tmp_path: Path, monkeypatch: pytest.Mo
 
 def test_settings_from_a_file_apply(tmp_path: Path) -> None:
     file = tmp_path / "server.properties"
-    file.write_text("process.roles=broker\nnum.partitions=4\n")
+    file.write_text("process.roles=broker\nnum.partitions=4\n", encoding="utf-8")
     with serve("--port", "0", "--brokers", "1", "--controllers", "1", "--config-file", str(file)) as process:
         until_ready(process)
         process.terminate()
@@ -160,7 +160,7 @@ def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such signals")
 def test_requests_are_traced_and_saved(tmp_path: Path) -> None:
-    (saved := tmp_path / "requests.jsonl").write_text("an earlier run")
+    (saved := tmp_path / "requests.jsonl").write_text("an earlier run", encoding="utf-8")
     with serve("--port", "0", "--brokers", "1", "--controllers", "1", "--trace", "--save-requests", str(saved), "--overwrite") as process:
         try:
             ready = READY.fullmatch(until_ready(process)[-1])
@@ -182,7 +182,7 @@ def test_requests_are_traced_and_saved(tmp_path: Path) -> None:
     [("requests.txt", "must end with"), ("absent/requests.jsonl", "an existing directory"), ("records.jsonl", "Use --overwrite")],
 )
 def test_a_file_for_requests_that_cannot_be_written_is_rejected_at_the_start(name: str, complaint: str, tmp_path: Path) -> None:
-    (tmp_path / "records.jsonl").write_text("{}")
+    (tmp_path / "records.jsonl").write_text("{}", encoding="utf-8")
     with serve("--port", "0", "--save-requests", str(tmp_path / name)) as process:
         assert complaint in process.communicate(timeout=60)[1] and process.returncode == 2
 

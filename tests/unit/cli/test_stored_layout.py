@@ -115,7 +115,7 @@ def test_the_app_reads_its_default_directory(name: str, first: dict[str, Any], s
 
 
 def test_a_damaged_layout_is_left_for_the_start_to_report(tmp_path: Path) -> None:
-    (tmp_path / FILE_NAME).write_text("{")
+    (tmp_path / FILE_NAME).write_text("{", encoding="utf-8")
     options = read(tmp_path)
     with pytest.raises(HostError, match="is invalid"):
         start(tmp_path, options)

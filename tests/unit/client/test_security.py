@@ -73,7 +73,7 @@ def test_settings_survive_the_way_to_a_child_process(lab: Lab) -> None:
 
 def test_a_session_is_renewed_with_the_present_token(lab: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "my token"
-    path.write_text(token() + "\n")
+    path.write_text(token() + "\n", encoding="utf-8")
     monkeypatch.setattr("kafkalab.client.connection.SESSION_USED_SHARE", 0)
     security = ClientSecurity({**OAUTH, TOKEN_URL: path.as_uri()})
     with KafkaClient(lab.listeners["SASL_PLAINTEXT"], "test", request_timeout_s=60, security=security) as client:

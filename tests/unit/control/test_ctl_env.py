@@ -46,7 +46,7 @@ def test_a_script_that_uses_the_output_of_a_failure_stops_and_lists_nothing(run_
 def test_a_failure_is_marked_in_a_pipe_but_not_in_a_file(run_script, tmp_path):
     done = run_script(SHELLS[0], "kafkalab ctl env >> github_env || echo $?\nexport $(kafkalab ctl env)\necho continued")
     assert done.returncode and done.stdout == "1\n" and SECRET not in done.stderr
-    assert (tmp_path / "github_env").read_text() == ""
+    assert (tmp_path / "github_env").read_text(encoding="utf-8") == ""
 
 
 @pytest.mark.parametrize(
@@ -80,7 +80,7 @@ def test_every_failure_of_env_is_marked(line, status, is_marked, tmp_path, monke
 @in_every_shell
 @pytest.mark.parametrize(("options", "line"), [("", "export $(cat output)"), ("--export", 'eval "$(cat output)"')])
 def test_the_variables_reach_child_processes(lab, run_script, shell, options, line, tmp_path):
-    (tmp_path / "output").write_text(CliRunner().invoke(commands, f"ctl env {options}", env=variables_of(lab, {})).stdout)
+    (tmp_path / "output").write_text(CliRunner().invoke(commands, f"ctl env {options}", env=variables_of(lab, {})).stdout, encoding="utf-8")
     done = run_script(shell, f"{line}\nfor name in KAFKA_BOOTSTRAP_SERVERS KAFKALAB_URL KAFKALAB_TOKEN; do printenv $name; done")
     assert done.stdout.split() == [lab.bootstrap_servers, lab.control_url, lab.control_token]
 

@@ -127,7 +127,7 @@ def test_the_token_is_private(entry, directory):
             assert entry.url in output and entry.token not in output
         (path,) = directory.glob("*.kafkalab-lab")
         assert sys.platform == "win32" or stat.S_IMODE(path.stat().st_mode) == 0o600
-        path.write_text("{")
+        path.write_text("{", encoding="utf-8")
         assert running_labs() == []
 
 
@@ -148,10 +148,10 @@ def test_serve_loads_the_server_on_first_use_and_its_entry_is_removed_after_a_ki
         try:
             assert [serve.stdout.readline().split()[0] for _ in range(2)] == ["NODE", "READY"]
             assert [lab["name"] for lab in json.loads(run("ps --json").output)] == ["shop"]
-            assert "starlette" not in imports.read_text() and "uvicorn" not in imports.read_text()
+            assert "starlette" not in imports.read_text(encoding="utf-8") and "uvicorn" not in imports.read_text(encoding="utf-8")
             assert "capture is now on" in run("ctl findings").output
             assert run("ctl --wait 60 findings").output == "(none)\n"
-            assert "uvicorn" in imports.read_text()
+            assert "uvicorn" in imports.read_text(encoding="utf-8")
         finally:
             serve.kill()
     (directory / "notes.json").touch()

@@ -204,6 +204,6 @@ def test_integers_are_not_mistaken_for_schema_ids(source, target, plan):
 
 def test_the_login_comes_from_the_url_or_the_client_properties(tmp_path):
     file = tmp_path / "client.properties"
-    file.write_text("basic.auth.user.info=reader:a:b\n")
+    file.write_text("basic.auth.user.info=reader:a:b\n", encoding="utf-8")
     assert registry_address("localhost:1", str(file)) == RegistryAddress("http://localhost:1", "reader", "a:b")
     assert registry_address("http://admin:c@localhost:1", str(file)) == RegistryAddress("http://localhost:1", "admin", "c")

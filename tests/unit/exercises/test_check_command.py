@@ -36,7 +36,7 @@ def status_of(*words):
 
 
 def first_failure():
-    return json.loads(Path("result.json").read_text())["cases"][0]["failure"]
+    return json.loads(Path("result.json").read_text(encoding="utf-8"))["cases"][0]["failure"]
 
 
 def test_a_failure_is_reported_and_its_fix_is_saved_as_progress(folder):
@@ -50,7 +50,7 @@ def test_a_failure_is_reported_and_its_fix_is_saved_as_progress(folder):
     assert not progress.LessonProgress().done
 
     program = folder / "orders.py"
-    program.write_text(program.read_text().replace("orders[1:]", "orders"))
+    program.write_text(program.read_text(encoding="utf-8").replace("orders[1:]", "orders"), encoding="utf-8")
     assert status_of("check", *reports) == 0
     assert ElementTree.parse("result.xml").find("testsuite").get("failures") == "0"
     assert progress.LessonProgress().done == {"exercise:send-orders"}
@@ -63,9 +63,9 @@ def test_a_missing_command_fails_the_check():
 
 
 def test_a_report_does_not_overwrite_the_program(folder):
-    (folder / "orders.py").write_text("mine")
+    (folder / "orders.py").write_text("mine", encoding="utf-8")
     assert status_of("check", "--json", "orders.py") == 2
-    assert (folder / "orders.py").read_text() == "mine"
+    assert (folder / "orders.py").read_text(encoding="utf-8") == "mine"
 
 
 def test_the_next_exercise_is_created_beside_the_last(folder):

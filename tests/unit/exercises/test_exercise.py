@@ -53,7 +53,7 @@ def test_the_example_in_the_manual_opens(tmp_path):
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_files_from_windows_open(directory, encoding):
     for path in directory.iterdir():
-        path.write_text(path.read_text(), encoding=encoding, newline="\r\n")
+        path.write_text(path.read_text(encoding="utf-8"), encoding=encoding, newline="\r\n")
     assert read_exercise(directory).spec == read_exercise(FORMAT_1).spec
 
 
@@ -81,7 +81,7 @@ def test_files_from_windows_open(directory, encoding):
 )
 def test_a_mistake_is_named(directory, old, new, named):
     path = directory / "exercise.toml"
-    path.write_text(path.read_text().replace(old, new))
+    path.write_text(path.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
     with pytest.raises(LessonError) as raised:
         read_exercise(directory)
     assert named in raised.value.reason
@@ -104,9 +104,9 @@ def test_a_malformed_record_is_not_json():
 
 
 def test_a_learners_file_is_never_overwritten(tmp_path):
-    (tmp_path / "orders.py").write_text("mine")
+    (tmp_path / "orders.py").write_text("mine", encoding="utf-8")
     files = create_folder(find_exercise("send-orders"), tmp_path, "python")
-    assert (tmp_path / "orders.py").read_text() == "mine"
+    assert (tmp_path / "orders.py").read_text(encoding="utf-8") == "mine"
     assert files.kept == [tmp_path / "orders.py"]
     assert files.created == [tmp_path / "TASK.md"]
 
@@ -121,7 +121,7 @@ def test_the_java_starter_has_a_project_with_the_client(tmp_path):
 @pytest.mark.skipif(sys.platform == "win32", reason="symbolic links need a privilege")
 def test_a_link_in_a_starter_is_not_followed(tmp_path):
     copy = shutil.copytree(find_exercise("send-orders").directory, tmp_path / "exercise")
-    (tmp_path / "private").write_text("secret")
+    (tmp_path / "private").write_text("secret", encoding="utf-8")
     (copy / "python" / "notes").symlink_to(tmp_path / "private")
     files = create_folder(read_exercise(copy), tmp_path / "mine", "python")
     assert [path.name for path in files.created] == ["TASK.md", "orders.py"]

@@ -212,7 +212,7 @@ def test_a_node_with_a_broken_file_does_not_start_and_says_which(tmp_path: Path)
     with Lab(data_dir=tmp_path):
         pass
     file = tmp_path / "broker-2" / "meta.properties"
-    file.write_text("version=1\ncluster.id\n")
+    file.write_text("version=1\ncluster.id\n", encoding="utf-8")
     with pytest.raises(ClusterStartError) as caught, Lab(data_dir=tmp_path):
         pass
     assert list(caught.value.failures) == [2]

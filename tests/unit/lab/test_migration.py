@@ -45,7 +45,7 @@ def value_of(client: KazooClient, path: str) -> Any:
 
 
 def versions(folder: Path) -> list[str]:
-    return [path.read_text().split("version=")[1].strip() for path in sorted(folder.glob("broker-*/meta.properties"))]
+    return [path.read_text(encoding="utf-8").split("version=")[1].strip() for path in sorted(folder.glob("broker-*/meta.properties"))]
 
 
 def upgrade(address: str, option: str = "--bootstrap-server") -> Any:

@@ -77,7 +77,7 @@ def test_deleting_keeps_all_files_of_others(library: Library, folder: Path) -> N
     others = {"notes.txt", "broker-1/notes.txt", "broker-1/dir-1/dir-0/dump.log", "broker-1/photos-2024/a.jpg", "broker-9/meta.properties"}
     for name in others:
         (folder / name).parent.mkdir(exist_ok=True)
-        (folder / name).write_text("mine")
+        (folder / name).write_text("mine", encoding="utf-8")
     assert library.delete(library.of_folder(folder), with_files=True)
     assert _files(folder) == others
 
@@ -91,7 +91,7 @@ def test_the_uninstaller_deletes_only_what_kafkalab_made(
     monkeypatch.setattr(remove_data, "settings_path", lambda: data / "window.ini")
     monkeypatch.setenv("KAFKALAB_LABS", str(data / "labs"))
     (data / "labs").mkdir(parents=True)
-    (data / "labs" / "killed.kafkalab-lab").write_text("{}")
+    (data / "labs" / "killed.kafkalab-lab").write_text("{}", encoding="utf-8")
     library, chosen = places.library_beside(data / "window.ini"), _files(folder)
     shutil.copytree(folder, library.default_folder)
     library.attach("Elsewhere", "127.0.0.1:1", is_read_only=True)
@@ -99,7 +99,7 @@ def test_the_uninstaller_deletes_only_what_kafkalab_made(
     busy, _ = (library.duplicate(mine, name) for name in ("Busy", "Idle"))
     others = {"cluster/notes.txt", "cluster/broker-1/dir-1/dir-0/dump.log", "clusters/plan.txt", "saved-clusters/notes.txt"}
     for name in others:
-        (data / name).write_text("mine")
+        (data / name).write_text("mine", encoding="utf-8")
     before = _files(data)
     assert remove_data.main([]) == 2 and _files(data) == before
 
@@ -145,7 +145,7 @@ def test_a_directory_in_use_or_of_kafka_is_left_alone(library: Library, folder: 
 def test_a_damaged_entry_does_not_affect_other_entries(library: Library, tmp_path: Path, content: bytes) -> None:
     kept = library.create("주문", PRESETS["learn"].options, "learn")
     path = tmp_path / "list" / f"{kept.key}.json"
-    path.write_text(path.read_text(), encoding="utf-16")
+    path.write_text(path.read_text(encoding="utf-8"), encoding="utf-16")
     (tmp_path / "list" / "broken.json").write_bytes(content)
     entries, (problem,) = library.read()
     assert entries[1:] == [kept] and "broken.json is not a valid saved cluster" in problem
@@ -169,7 +169,7 @@ def test_a_command_line_replaces_the_options_of_an_earlier_one_but_no_edited_one
     for port in (19092, 29092):
         library.note_opened(library.of_options(ClusterOptions(port=port, racks=("a",), config={"num.partitions": "3"})))
     path = tmp_path / "list" / "default.json"
-    path.write_text(path.read_text().replace("29092", "39092"))
+    path.write_text(path.read_text(encoding="utf-8").replace("29092", "39092"), encoding="utf-8")
     for _ in range(2):
         library.note_opened(library.of_options(ClusterOptions()))
     options = library.entries()[0].options
@@ -179,10 +179,10 @@ def test_a_command_line_replaces_the_options_of_an_earlier_one_but_no_edited_one
 @pytest.mark.parametrize("content", ['{"version": 2, "name": "Mine"}', '{"version": 1, "options": {"port": 1,}}'])
 def test_opening_a_cluster_does_not_replace_a_file_that_cannot_be_read(library: Library, tmp_path: Path, content: str) -> None:
     (tmp_path / "list").mkdir(exist_ok=True)
-    (path := tmp_path / "list" / "default.json").write_text(content)
+    (path := tmp_path / "list" / "default.json").write_text(content, encoding="utf-8")
     with pytest.raises(OSError, match="is not a valid saved cluster"):
         library.note_opened(library.of_options(ClusterOptions()))
-    assert path.read_text() == content
+    assert path.read_text(encoding="utf-8") == content
 
 
 def test_presets_are_valid_and_one_has_the_defaults_of_kafka() -> None:

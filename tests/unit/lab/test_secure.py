@@ -176,12 +176,12 @@ def test_a_certificate_is_renewed_when_it_has_to_be(tmp_path: Path) -> None:
         Keys(tmp_path).certify(login, hosts)
         return login.key_file.read_bytes() != before
 
-    login.key_file.write_text("damaged")
+    login.key_file.write_text("damaged", encoding="utf-8")
     assert is_renewed("a") and not is_renewed("a")
     trusted = login.authority_file.read_bytes()
     assert is_renewed("a", "::1", "카프카") and not is_renewed("a", "::1", "카프카")
     authority = Authority(read_key({"ssl.keystore.type": "PEM", "ssl.keystore.location": str(tmp_path / AUTHORITY_KEY_FILE)}))
-    login.key_file.write_text(authority.issue("node", ["a"], not_after=datetime.now(UTC) + timedelta(days=1)).pem())
+    login.key_file.write_text(authority.issue("node", ["a"], not_after=datetime.now(UTC) + timedelta(days=1)).pem(), encoding="utf-8")
     assert is_renewed("a") and login.authority_file.read_bytes() == trusted
     (tmp_path / AUTHORITY_KEY_FILE).unlink()
     assert is_renewed("a") and login.authority_file.read_bytes() != trusted
@@ -190,7 +190,7 @@ def test_a_certificate_is_renewed_when_it_has_to_be(tmp_path: Path) -> None:
 def test_a_password_may_be_edited(tmp_path: Path) -> None:
     login = Login(tmp_path)
     login.password_file.write_bytes("my-own\r\n".encode("utf-16"))
-    assert password_of(login) == login.password_file.read_text() == "my-own"
-    login.password_file.write_text("it's")
+    assert password_of(login) == login.password_file.read_text(encoding="utf-8") == "my-own"
+    login.password_file.write_text("it's", encoding="utf-8")
     with pytest.raises(HostError, match="quotes"):
         password_of(login)

@@ -29,8 +29,8 @@ ATTACHED = """{"version": 1, "name": "Staging", "preset": "", "address": "localh
 
 def test_saved_clusters_of_format_1_open_whole(tmp_path: Path) -> None:
     folder = tmp_path / "shop"
-    (tmp_path / "shop.json").write_text(OWN.replace("FOLDER", json.dumps(str(folder))))
-    (tmp_path / "staging.json").write_text(ATTACHED)
+    (tmp_path / "shop.json").write_text(OWN.replace("FOLDER", json.dumps(str(folder))), encoding="utf-8")
+    (tmp_path / "staging.json").write_text(ATTACHED, encoding="utf-8")
     (_, own, attached), problems = Library(tmp_path, tmp_path / "default").read()
     assert not problems
     options = ClusterOptions(
@@ -46,7 +46,7 @@ def test_saved_clusters_of_format_1_open_whole(tmp_path: Path) -> None:
 def test_a_key_directory_keeps_its_passwords_and_its_ca(tmp_path: Path) -> None:
     unpack(KEYS, tmp_path)
     folder = tmp_path / "kafkalab-security"
-    password, authority = (folder / "admin.password").read_text().strip(), (folder / "ca.pem").read_bytes()
+    password, authority = (folder / "admin.password").read_text(encoding="utf-8").strip(), (folder / "ca.pem").read_bytes()
     with Lab(brokers=1, controllers=1, data_dir=tmp_path) as lab:
         config = lab.client_config()
         assert config["sasl.password"] == password

@@ -57,7 +57,7 @@ def test_lines_are_appended_in_the_workers_directory(tmp_path):
         play.attempt(play.step.do)
         play.poll()
         assert play.view.step.is_done and (play.read("java-state connect-1"), play.read("running-java")) == ("killed", "0")
-    assert (tmp_path / "test.txt").read_text().splitlines() == ["line 1", "line 2", "line 3", "line 4"]
+    assert (tmp_path / "test.txt").read_text(encoding="utf-8").splitlines() == ["line 1", "line 2", "line 3", "line 4"]
 
 
 def test_a_lesson_knows_its_java_programs_and_has_to_announce_their_start(tmp_path):

@@ -55,7 +55,7 @@ def test_the_commands_keep_the_url_and_schemas_and_are_remembered(tmp_path, take
 def test_a_port_in_use_fails_the_start_only_if_the_registry_was_requested(tmp_path, taken_port):
     with pytest.raises(HostError, match=f"schema registry cannot listen on 127.0.0.1, port {taken_port}"):
         Lab(1, 1, tmp_path, schema_registry_port=taken_port).start()
-    (tmp_path / "kafkalab-registry.json").write_text(f'{{"version": 1, "enabled": true, "port": {taken_port}}}')
+    (tmp_path / "kafkalab-registry.json").write_text(f'{{"version": 1, "enabled": true, "port": {taken_port}}}', encoding="utf-8")
     with Lab(1, 1, tmp_path) as lab:
         assert str(taken_port) in lab.hub.view().get(SchemaRegistryKey()).failure
         assert lab.start_schema_registry(port=0)
@@ -100,6 +100,6 @@ def test_export_finds_the_registry_and_a_reset_clears_it(tmp_path):
         seed(lab, "orders", [b"\0\0\0\0\1\x0e"])
         path = tmp_path / "orders.jsonl"
         assert CliRunner().invoke(commands, ["export", str(path), "-t", "orders", "-b", lab.bootstrap_servers]).exit_code == 0
-        assert {"amount": 7} in json.loads(path.read_text()).values()
+        assert {"amount": 7} in json.loads(path.read_text(encoding="utf-8")).values()
         assert call(lab, "/v1/reset", {}).status == 200
         assert RegistryCalls(lab).ok("GET /subjects") == []

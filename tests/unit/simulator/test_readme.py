@@ -16,7 +16,7 @@ from tests.unit.simulator.planted_shares import SHARE_BUGS
 from tests.unit.simulator.planted_transactions import TRANSACTION_BUGS
 from tests.unit.simulator.planted_zookeeper import ZOOKEEPER_BUGS
 
-README = Path(__file__).with_name("README.md").read_text()
+README = Path(__file__).with_name("README.md").read_text(encoding="utf-8")
 SAID = re.compile(r'[._](?:fail|wrong)\(\s*"([a-z ]+)"')
 
 
@@ -39,7 +39,7 @@ def test_each_fault_is_named() -> None:
 
 def test_each_check_is_named() -> None:
     folder = Path(kafkalab.simulator.__file__).parent
-    said = {kind for path in folder.rglob("*.py") for kind in SAID.findall(path.read_text())}
+    said = {kind for path in folder.rglob("*.py") for kind in SAID.findall(path.read_text(encoding="utf-8"))}
     assert len(said) > 25, "they are found in the source"
     wanted = said | set(SEVERITY) | {kind for bug in BUGS for kind in bug.found_by}
     assert not sorted(kind for kind in wanted if f"`{kind}`" not in README)

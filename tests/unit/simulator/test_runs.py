@@ -174,9 +174,9 @@ def test_timelines_are_written_and_read(tmp_path: Path) -> None:
         "[]",
         "{}",
         '{"format": "kafkalab-timeline", "version": 2}',
-        path.read_text().replace("NodeStarted", "NodeStartled"),
+        path.read_text(encoding="utf-8").replace("NodeStarted", "NodeStartled"),
     ):
-        path.write_text(content)
+        path.write_text(content, encoding="utf-8")
         with pytest.raises(TimelineError):
             read_timeline(path)
 

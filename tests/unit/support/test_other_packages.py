@@ -68,10 +68,10 @@ pytestmark = pytest.mark.integration
 def failed(tmp_path_factory):
     """Run all cases beside an installed package, and return whether each one failed."""
     folder = tmp_path_factory.mktemp("project")
-    (folder / "library.py").write_text(LIBRARY)
+    (folder / "library.py").write_text(LIBRARY, encoding="utf-8")
     (folder / "library-1.0.dist-info").mkdir()
-    (folder / "library-1.0.dist-info" / "METADATA").write_text("Name: library\nVersion: 1.0\n")
-    (folder / "library-1.0.dist-info" / "top_level.txt").write_text("library\n")
+    (folder / "library-1.0.dist-info" / "METADATA").write_text("Name: library\nVersion: 1.0\n", encoding="utf-8")
+    (folder / "library-1.0.dist-info" / "top_level.txt").write_text("library\n", encoding="utf-8")
     cases = "".join(f"\ndef test_{name}(address):\n    {body}\n" for name, body in (PASSING | FAILING).items())
     return failed_cases(folder, PREAMBLE + cases, "tests.support.other_packages", "tests.support.leaks")
 

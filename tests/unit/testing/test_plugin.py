@@ -98,13 +98,13 @@ def test_off(kafkalab):
 
 
 def run_pytest(folder: Path, tests: str, *arguments: str) -> str:
-    (folder / "pytest.ini").write_text(INI)
-    (folder / "test_it.py").write_text(tests)
+    (folder / "pytest.ini").write_text(INI, encoding="utf-8")
+    (folder / "test_it.py").write_text(tests, encoding="utf-8")
     (distribution := folder / "kafkalab-1.dist-info").mkdir()
-    (distribution / "METADATA").write_text("Name: kafkalab\nVersion: 1\n")
-    (distribution / "entry_points.txt").write_text("[pytest11]\nkafkalab = kafkalab.testing.plugin\n")
+    (distribution / "METADATA").write_text("Name: kafkalab\nVersion: 1\n", encoding="utf-8")
+    (distribution / "entry_points.txt").write_text("[pytest11]\nkafkalab = kafkalab.testing.plugin\n", encoding="utf-8")
     # pytest does this for the packages of an installed wheel.
-    (folder / "installed.py").write_text("import pytest\npytest.register_assert_rewrite('kafkalab')\n")
+    (folder / "installed.py").write_text("import pytest\npytest.register_assert_rewrite('kafkalab')\n", encoding="utf-8")
     path = os.pathsep.join([str(folder), str(ROOT), os.environ["PYTHONPATH"]])
     environment = {**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTHONPATH": path}
     command = [sys.executable, "-m", "pytest", "-p", "installed", "-p", "kafkalab", "--strict-markers", "--strict-config", *arguments]
@@ -115,7 +115,7 @@ def run_pytest(folder: Path, tests: str, *arguments: str) -> str:
 @pytest.mark.parametrize("arguments", [(), pytest.param(("-p", "xdist.plugin", "-n", "2"), marks=pytest.mark.thorough)])
 def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tuple[str, ...]) -> None:
     manual = (ROOT / "resources" / "manual" / "test-with-pytest.md").read_text(encoding="utf-8")
-    (tmp_path / "test_manual.py").write_text(re.findall(r"```python\n(.*?)```", manual, re.DOTALL)[0])
+    (tmp_path / "test_manual.py").write_text(re.findall(r"```python\n(.*?)```", manual, re.DOTALL)[0], encoding="utf-8")
     printed = run_pytest(tmp_path, TESTS, *arguments)
     assert "1 failed, 8 passed, 1 error in" in printed, printed
     assert "kafkalab: Unknown option 'broker'. The options are brokers," in printed

@@ -43,7 +43,7 @@ RECORDING = Path("run.kafkalab")
 @pytest.fixture(autouse=True)
 def program(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    Path("billing.py").write_text(PROGRAM)
+    Path("billing.py").write_text(PROGRAM, encoding="utf-8")
 
 
 def start(*words, **variables):
@@ -59,7 +59,7 @@ def run(*words, **variables):
 
 def assert_masked(text):
     assert f"denied for {MASK}" in text
-    assert [secret for secret in ("made-up", "longlong", *Path("own").read_text().split()) if secret in text] == []
+    assert [secret for secret in ("made-up", "longlong", *Path("own").read_text(encoding="utf-8").split()) if secret in text] == []
 
 
 def text_of(recording):
@@ -131,7 +131,8 @@ def test_a_recording_in_memory_follows_the_options_and_has_no_token():
 
 def test_the_recording_of_a_failed_test_masks_its_parameters():
     Path("test_db.py").write_text(
-        "import pytest\n@pytest.mark.parametrize('url', ['pg://shop:madeup@db'])\ndef test_db(kafkalab, url): assert False"
+        "import pytest\n@pytest.mark.parametrize('url', ['pg://shop:madeup@db'])\ndef test_db(kafkalab, url): assert False",
+        encoding="utf-8",
     )
     command = [sys.executable, "-m", "pytest", "-o", "kafkalab_recordings=recordings", "test_db.py"]
     subprocess.run(command, env={**os.environ, "PYTHONPATH": str(ROOT)}, capture_output=True, check=False)

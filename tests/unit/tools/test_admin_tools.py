@@ -119,9 +119,9 @@ def test_a_new_user_sees_what_acls_allow(cluster: ToolCluster) -> None:
 def test_the_login_may_be_in_the_jaas_file_of_kafka_opts(cluster: ToolCluster, monkeypatch: pytest.MonkeyPatch) -> None:
     options = cluster.login("alice", "secret")
     properties, jaas = Path(shlex.split(options)[-1]), cluster.files / "jaas.conf"
-    rest, login = properties.read_text().split("sasl.jaas.config=")
-    properties.write_text(rest)
-    jaas.write_text(f"KafkaClient {{ {login} }};")
+    rest, login = properties.read_text(encoding="utf-8").split("sasl.jaas.config=")
+    properties.write_text(rest, encoding="utf-8")
+    jaas.write_text(f"KafkaClient {{ {login} }};", encoding="utf-8")
     monkeypatch.setenv("KAFKA_OPTS", f'-Xmx1g -Djava.security.auth.login.config="{jaas}"')
     assert cluster.run(f"topics {options} --list --topic orders").out == "orders\n"
 

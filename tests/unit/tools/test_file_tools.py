@@ -23,7 +23,9 @@ def test_lines_do_not_depend_on_encoding_or_chunks(encoding: str, size: int) -> 
 
 def test_storage_formats_and_reports(tmp_path: Path) -> None:
     first, second, config = tmp_path / "a", tmp_path / "b", tmp_path / "server.properties"
-    config.write_text(f"process.roles=broker\nnode.id=4\ncontroller.listener.names=C\nlog.dirs={first.as_posix()},{second.as_posix()}")
+    config.write_text(
+        f"process.roles=broker\nnode.id=4\ncontroller.listener.names=C\nlog.dirs={first.as_posix()},{second.as_posix()}", encoding="utf-8"
+    )
 
     def info() -> tuple[int, object, object]:
         (found,) = json_lines(said := run_tool("storage", "info", "-c", str(config), "--json"))
@@ -35,7 +37,7 @@ def test_storage_formats_and_reports(tmp_path: Path) -> None:
     assert run_tool("storage", "format", "-t", cluster_id, "-c", str(config)).code == 0
     assert info() == (0, cluster_id, [])
     assert "belongs to another cluster" in run_tool("storage", "format", "-t", "other", "-c", str(config)).err
-    (second / "meta.properties").write_text(f"version=1\nnode.id=5\ncluster.id={cluster_id}")
+    (second / "meta.properties").write_text(f"version=1\nnode.id=5\ncluster.id={cluster_id}", encoding="utf-8")
     assert info() == (1, cluster_id, ["Mismatched node IDs between storage directories."])
 
 

@@ -96,7 +96,7 @@ def test_the_command_config_sets_the_timeout(silent_server: socket.socket, tmp_p
 )
 def test_a_wrong_command_config_is_named(silent_server: socket.socket, tmp_path: Path, text: str | None, expected: str) -> None:
     if text is not None:
-        (tmp_path / "file").write_text(text)
+        (tmp_path / "file").write_text(text, encoding="utf-8")
     said = run_tool("cluster", "cluster-id", "-b", f"127.0.0.1:{silent_server.getsockname()[1]}", "-c", str(tmp_path / "file"))
     assert said.code == 1 and expected in said.err
 

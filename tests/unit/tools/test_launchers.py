@@ -27,17 +27,17 @@ def test_a_launcher_passes_on_arguments_and_exit_status(tmp_path: Path) -> None:
 
 
 def test_the_scripts_of_a_real_kafka_are_not_overwritten(tmp_path: Path) -> None:
-    (tmp_path / "kafka-topics.sh").write_text("exec kafka-run-class.sh")
+    (tmp_path / "kafka-topics.sh").write_text("exec kafka-run-class.sh", encoding="utf-8")
     result = CliRunner().invoke(commands, ["launchers", str(tmp_path)])
     assert result.exit_code == 1 and "Choose another directory" in result.output
-    assert [path.read_text() for path in tmp_path.iterdir()] == ["exec kafka-run-class.sh"]
+    assert [path.read_text(encoding="utf-8") for path in tmp_path.iterdir()] == ["exec kafka-run-class.sh"]
 
 
 @pytest.mark.integration
 @pytest.mark.skipif(os.name == "nt", reason="needs a POSIX shell")
 def test_relative_launchers_move_with_their_program(tmp_path: Path) -> None:
     write_launchers(tmp_path / "old" / "bin", program="../kafkalab")
-    (program := tmp_path / "old" / "kafkalab").write_text('#!/bin/sh\necho "$@"\n')
+    (program := tmp_path / "old" / "kafkalab").write_text('#!/bin/sh\necho "$@"\n', encoding="utf-8")
     program.chmod(0o755)
     (tmp_path / "link").symlink_to((tmp_path / "old").rename(tmp_path / "new place") / "bin" / "kafka-acls")
     assert subprocess.check_output([tmp_path / "link", "--list"]) == b"kafka-acls --list\n"

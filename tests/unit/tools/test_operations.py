@@ -254,7 +254,7 @@ def test_a_voter_is_removed_and_added_again(tmp_path: Path) -> None:
         voter = next(candidate for candidate in status["current_voters"] if candidate["id"] != status["leader_id"])
         run(f"metadata-quorum remove-controller -i {voter['id']} --controller-directory-id={voter['directory_id']}")
         assert voter not in run("metadata-quorum describe --status")[0]["current_voters"]
-        (tmp_path / "meta.properties").write_text(f"directory.id={voter['directory_id']}")
+        (tmp_path / "meta.properties").write_text(f"directory.id={voter['directory_id']}", encoding="utf-8")
         settings = f"node.id={voter['id']}\nlisteners={voter['endpoints'][0]}\nlog.dirs={tmp_path.as_posix()}\n"
         config = file_with(tmp_path, settings + "process.roles=controller\ncontroller.listener.names=CONTROLLER")
         wait_for(lambda: run(f"metadata-quorum --command-config {config} add-controller") == [{**voter, "dry_run": False}], "the addition")

@@ -143,7 +143,7 @@ def test_what_a_terminated_producer_reported_is_consumed(lab: Lab, tool: Tool) -
 def test_a_secure_cluster_takes_javas_properties(tmp_path: Path) -> None:
     with Lab(1, 1, secure=True) as lab:
         right, wrong = Path(lab.client_environment()["KAFKA_COMMAND_CONFIG"]), tmp_path / "wrong.properties"
-        wrong.write_text(right.read_text().replace('password="', 'password="x'))
+        wrong.write_text(right.read_text(encoding="utf-8").replace('password="', 'password="x'), encoding="utf-8")
         words = ["--bootstrap-server", lab.bootstrap_servers, "--topic", "secret", "--command-config"]
         refused = run_tool("console-producer", *words, str(wrong), stdin="refused")
         assert refused.code == 1 and "SaslAuthenticationException" in refused.err

@@ -48,7 +48,9 @@ def ports() -> Iterator[int]:
 
 def node_file(node_id: int, roles: str, listeners: str, *lines: str, quorum: str = "CONTROLLER") -> str:
     own = [f"process.roles={roles}", f"node.id={node_id}", f"listeners={listeners}", f"controller.listener.names={quorum}"]
-    Path(f"{node_id}.properties").write_text("\n".join([*own, f"log.dirs=logs-{node_id}", "offsets.topic.replication.factor=1", *lines]))
+    Path(f"{node_id}.properties").write_text(
+        "\n".join([*own, f"log.dirs=logs-{node_id}", "offsets.topic.replication.factor=1", *lines]), encoding="utf-8"
+    )
     return f"{node_id}.properties"
 
 
@@ -194,7 +196,7 @@ def test_a_stale_node_entry_does_not_stop_a_process_that_reuses_its_pid(ports: I
     wait_for(lambda: list(registry.iterdir()), "the entry")
     with Program([sys.executable, "-c", "import os, time; print(os.getpid(), flush=True); time.sleep(600)"], Path("other.out")) as other:
         [entry] = registry.iterdir()
-        (entry / LOCK_FILE).write_text(f"{wait_for(lambda: other.said or None, 'its id').strip()} 1 broker,controller\n")
+        (entry / LOCK_FILE).write_text(f"{wait_for(lambda: other.said or None, 'its id').strip()} 1 broker,controller\n", encoding="utf-8")
         said = run_tool("server-stop")
         assert (said.code, said.out) == (1, "No kafka server to stop\n") and other.is_running
     assert list(registry.iterdir()) == []
@@ -202,10 +204,10 @@ def test_a_stale_node_entry_does_not_stop_a_process_that_reuses_its_pid(ports: I
 
 def test_files_of_others_in_the_registry_stay(registry: Path) -> None:
     (registry / "notes").mkdir(parents=True)
-    (registry / "notes" / "stop").write_text("mine")
+    (registry / "notes" / "stop").write_text("mine", encoding="utf-8")
     with closing(Registration(4, ["broker"])):
         [node] = running_nodes()
-        (node.folder / "mine").write_text("too")
+        (node.folder / "mine").write_text("too", encoding="utf-8")
     assert running_nodes() == [] and sorted(path.name for path in registry.glob("*/*")) == ["mine", "stop"]
 
 

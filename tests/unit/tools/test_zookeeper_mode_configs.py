@@ -88,7 +88,7 @@ def test_container_variables_reach_zookeeper_brokers(tmp_path: Path) -> None:
     expected = {"zookeeper.session.timeout.ms": "30000", "log.message.format.version": "2.8", "log.segment.bytes": "1000"}
     given = {**expected, "zookeeper.connect": "localhost:2181"}
     file = tmp_path / "kafka.env"
-    file.write_text("".join(f"KAFKA_{name.upper().replace('.', '_')}={value}\n" for name, value in given.items()))
+    file.write_text("".join(f"KAFKA_{name.upper().replace('.', '_')}={value}\n" for name, value in given.items()), encoding="utf-8")
     options = with_settings(ClusterOptions(zookeeper=1), (), None, [file], ["small:1:segment.bytes=500"])
     assert node_settings(options.config, 1, on_zookeeper=True).items() >= expected.items()
     assert options.topics[0].config == {"segment.bytes": "500"}

@@ -117,10 +117,12 @@ def test_each_stop_script_leaves_the_other_ones_nodes_alone() -> None:
 @pytest.mark.integration
 def test_the_quickstart_of_kafka_39_keeps_its_records_over_a_restart(ports: Iterator[int]) -> None:
     client_port, port = next(ports), next(ports)
-    Path("zk.properties").write_text(f"dataDir=zookeeper\nclientPort={client_port}\nmaxClientCnxns=0\nadmin.enableServer=false\n")
+    Path("zk.properties").write_text(
+        f"dataDir=zookeeper\nclientPort={client_port}\nmaxClientCnxns=0\nadmin.enableServer=false\n", encoding="utf-8"
+    )
     lines = ["broker.id=0", f"listeners=PLAINTEXT://localhost:{port}", "log.dirs=kafka-logs", "offsets.topic.replication.factor=1"]
     lines += ["offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0", f"zookeeper.connect=localhost:{client_port}"]
-    Path("server.properties").write_text("\n".join([*lines, "zookeeper.connection.timeout.ms=18000"]))
+    Path("server.properties").write_text("\n".join([*lines, "zookeeper.connection.timeout.ms=18000"]), encoding="utf-8")
     cluster = ("--topic", "events", "--bootstrap-server", f"localhost:{port}")
     with (
         Program([*KAFKALAB, "zookeeper-server-start.sh", "zk.properties"], Path("zk.out")) as zookeeper,
@@ -146,8 +148,8 @@ def test_an_ensemble_of_three_daemons_survives_one_failure(ports: Iterator[int])
     addresses = {number: next(ports) for number in (1, 2, 3)}
     for number, port in addresses.items():
         Path(str(number)).mkdir()
-        Path(str(number), "myid").write_text(str(number))
-        Path(f"{number}.cfg").write_text("\n".join([f"dataDir={number}", f"clientPort={port}", "tickTime=500", *servers]))
+        Path(str(number), "myid").write_text(str(number), encoding="utf-8")
+        Path(f"{number}.cfg").write_text("\n".join([f"dataDir={number}", f"clientPort={port}", "tickTime=500", *servers]), encoding="utf-8")
         assert command("zookeeper-server-start.sh", "-daemon", f"{number}.cfg").returncode == 0
     wait_for(lambda: run_tool("zookeeper-shell", f"localhost:{addresses[3]}", "create", "/a", "kept").code == 0, "a leader")
     assert run_tool("zookeeper-server-stop", "--node-id", "3").code == 0
@@ -158,6 +160,6 @@ def test_an_ensemble_of_three_daemons_survives_one_failure(ports: Iterator[int])
 def test_a_broker_without_zookeeper_says_what_to_do(ports: Iterator[int]) -> None:
     lines = ["broker.id=0", f"listeners=PLAINTEXT://localhost:{next(ports)}", "log.dirs=kafka-logs"]
     lines += [f"zookeeper.connect=localhost:{next(ports)}", "zookeeper.connection.timeout.ms=100"]
-    Path("server.properties").write_text("\n".join(lines))
+    Path("server.properties").write_text("\n".join(lines), encoding="utf-8")
     ended = command("server-start", "server.properties")
     assert ended.returncode == 1 and "Start ZooKeeper, or check zookeeper.connect." in ended.stderr

@@ -193,7 +193,7 @@ class _ThisMachine(NameClaims):
         """Read the kernel's table directly, because psutil would also search every process for each connection's owner."""
         for table in ("tcp", "tcp6"):
             with suppress(OSError):
-                connections = Path("/proc/net", table).read_text()
+                connections = Path("/proc/net", table).read_text(encoding="utf-8")
                 if any(f"{table_address(IPv4Address(host), port)} 01 " in connections for port in ports):
                     return True
         return False

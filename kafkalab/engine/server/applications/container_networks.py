@@ -67,12 +67,12 @@ def _is_virtual_link(name: str) -> bool:
     """Whether an interface has its other end elsewhere. A container with host networking sees the machine's own interfaces instead."""
     directory = Path("/sys/class/net", name)
     with suppress(OSError):
-        is_paired = (directory / "iflink").read_text() != (directory / "ifindex").read_text()
+        is_paired = (directory / "iflink").read_text(encoding="utf-8") != (directory / "ifindex").read_text(encoding="utf-8")
         # A VLAN is paired too, with the interface below it.
         return is_paired and not any(directory.glob("lower_*"))
     return False
 
 
 def _gateways() -> set[IPv4Address]:
-    routes = (line.split() for line in Path("/proc/net/route").read_text().splitlines()[1:])
+    routes = (line.split() for line in Path("/proc/net/route").read_text(encoding="utf-8").splitlines()[1:])
     return {IPv4Address(int(gateway, 16).to_bytes(4, sys.byteorder)) for _, _, gateway, *_ in routes}

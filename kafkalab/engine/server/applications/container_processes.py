@@ -87,7 +87,7 @@ def _network_table(directories: list[Path], name: str) -> str:
     """Read a file of a namespace through any of its processes that is still running."""
     for directory in directories:
         with suppress(OSError):
-            return (directory / "net" / name).read_text()
+            return (directory / "net" / name).read_text(encoding="utf-8")
     return ""
 
 
@@ -100,7 +100,7 @@ def _sockets(table: str) -> Iterator[_Socket]:
 def _processes(directories: list[Path]) -> Iterator[_Process]:
     for directory in directories:
         with suppress(OSError):
-            lines = (line.partition(":") for line in (directory / "status").read_text(errors="replace").split("\n"))
+            lines = (line.partition(":") for line in (directory / "status").read_text(errors="replace", encoding="utf-8").split("\n"))
             status = {name: value for name, _, value in lines}
             _, effective_user, *_ = status["Uid"].split()
             yield _Process(directory, status["PPid"].strip(), effective_user, _descriptors(directory))

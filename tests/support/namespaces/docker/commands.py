@@ -31,7 +31,9 @@ def install(directory: Path) -> None:
     """Put ``docker`` on this process's PATH, and keep KafkaLab's files in the directory. Call this only in new namespaces."""
     (directory / "bin").mkdir()
     script = directory / "bin" / "docker"
-    script.write_text(f'#!/bin/sh\nexec "{sys.executable}" -IS "{Path(__file__).with_name("client.py")}" stand-in-docker "$@"\n')
+    script.write_text(
+        f'#!/bin/sh\nexec "{sys.executable}" -IS "{Path(__file__).with_name("client.py")}" stand-in-docker "$@"\n', encoding="utf-8"
+    )
     script.chmod(0o755)
     os.environ["PATH"] = os.pathsep.join([str(script.parent), str(Path(sys.executable).parent), os.environ["PATH"]])
     for name in ("XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "KAFKALAB_LABS"):

@@ -313,7 +313,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
         live.wait(lambda: tab.button.isEnabled() and tab.button.text() == "Reset when group is empty")
         tab.button.click()
         assert "Waiting for 1 member" in tab.status.whole_text()
-        (tmp_path / "offsets.csv").write_text("orders,1,9")  # Ignored, because offset 7 was already previewed.
+        (tmp_path / "offsets.csv").write_text("orders,1,9", encoding="utf-8")  # Ignored, because offset 7 was already previewed.
         live.trigger("groups.remove_members")
         dialog(live, RemoveMembersDialog).submit()
         live.wait(lambda: "were reset" in live.window.stage.banner.text())

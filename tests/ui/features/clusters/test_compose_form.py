@@ -24,10 +24,10 @@ pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.
 
 @pytest.mark.integration
 def test_a_compose_file_is_previewed_and_started(qtbot: QtBot, tmp_path: Path) -> None:
-    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n")
+    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n", encoding="utf-8")
     path, port = tmp_path / "shop" / "compose.yml", free_port()
     path.parent.mkdir()
-    path.write_text("<b>db: {image: postgres}\n")
+    path.write_text("<b>db: {image: postgres}\n", encoding="utf-8")
 
     def script(user: User) -> Steps:
         yield user.sees("Default")
@@ -43,7 +43,10 @@ def test_a_compose_file_is_previewed_and_started(qtbot: QtBot, tmp_path: Path) -
         form.reject()
 
         variables = "[KAFKA_CFG_NODE_ID=0, KAFKA_CREATE_TOPICS=orders, KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092]"
-        path.write_text(f"{path.read_text()}kafka: {{image: bitnami/kafka, ports: ['{port}:9092'], environment: {variables}}}")
+        path.write_text(
+            f"{path.read_text(encoding='utf-8')}kafka: {{image: bitnami/kafka, ports: ['{port}:9092'], environment: {variables}}}",
+            encoding="utf-8",
+        )
         user.dialog(StartPage).open_compose_file(path)
         form = user.dialog(ComposeForm)
         yield form.submit_button.isEnabled
@@ -62,12 +65,13 @@ def test_a_compose_file_is_previewed_and_started(qtbot: QtBot, tmp_path: Path) -
 
 @pytest.mark.integration
 def test_the_other_services_run_in_docker_until_the_window_closes(qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n")
+    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n", encoding="utf-8")
     path = tmp_path / "shop" / "compose.yml"
     path.parent.mkdir()
     listeners = "environment: {KAFKA_ADVERTISED_LISTENERS: 'OUT://localhost:9092,IN://kafka:29092'}"
     path.write_text(
-        f"services: {{kafka: {{image: apache/kafka, {listeners}, ports: ['{free_port()}:9092']}}, billing: {{image: billing}}}}"
+        f"services: {{kafka: {{image: apache/kafka, {listeners}, ports: ['{free_port()}:9092']}}, billing: {{image: billing}}}}",
+        encoding="utf-8",
     )
     docker = FakeDocker(tmp_path / "bin")
     monkeypatch.setenv("PATH", f"{docker.directory}{os.pathsep}{os.environ['PATH']}")

@@ -68,7 +68,7 @@ def test_a_cluster_whose_data_is_gone_is_not_created_again(settings: WindowSetti
 
 
 def test_a_damaged_cluster_is_passed_over(settings: WindowSettings, library: Library, shop: SavedCluster) -> None:
-    (shop.folder / FILE_NAME).write_text("{")
+    (shop.folder / FILE_NAME).write_text("{", encoding="utf-8")
     last = find_last_cluster(settings, library)
     assert last.entry is None
     assert FILE_NAME in last.complaint

@@ -38,7 +38,7 @@ SMALL = ClusterOptions(brokers=1, controllers=1, combined=True, port=0, control=
 @pytest.fixture
 def home(qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setenv("KAFKALAB_LABS", str(tmp_path / "labs"))
-    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n")
+    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n", encoding="utf-8")
     return tmp_path
 
 
@@ -130,7 +130,7 @@ def test_a_listed_lab_gets_its_own_window_and_only_quit_closes_both(home: Path) 
 def test_saved_rules_are_restored_disabled_and_survive_a_crash(home: Path) -> None:
     known, newer = {"api": "Produce", "error": "NOT_ENOUGH_REPLICAS", "times": 2}, {"hold": True, "future_condition": 1}
     path = home / "saved-items.json"
-    path.write_text(json.dumps({"version": 1, "items": {"rules/default": [known, newer]}}))
+    path.write_text(json.dumps({"version": 1, "items": {"rules/default": [known, newer]}}), encoding="utf-8")
 
     def script(user: User) -> Steps:
         model = user.session.cluster
@@ -144,7 +144,7 @@ def test_saved_rules_are_restored_disabled_and_survive_a_crash(home: Path) -> No
         yield lambda: [state.is_on for state in model.rules] == [False, False]
 
     use_program(SMALL, home, script)
-    assert json.loads(path.read_text())["items"]["rules/default"] == [known, {"api": "Fetch", "close": True}, newer]
+    assert json.loads(path.read_text(encoding="utf-8"))["items"]["rules/default"] == [known, {"api": "Fetch", "close": True}, newer]
 
 
 @pytest.mark.thorough
@@ -154,7 +154,7 @@ def test_saved_rules_are_restored_disabled_and_survive_a_crash(home: Path) -> No
     ids=["exec", "pytest"],
 )
 def test_a_failed_run_keeps_its_cluster_until_the_window_closes(home: Path, arguments: list[str]) -> None:
-    (home / "test_failing.py").write_text("def test_fails(kafkalab):\n    assert False\n")
+    (home / "test_failing.py").write_text("def test_fails(kafkalab):\n    assert False\n", encoding="utf-8")
     environment = environment_in(home)
     command = [sys.executable, "-m", *arguments]
     with subprocess.Popen(command, cwd=home, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as run:

@@ -102,11 +102,11 @@ def test_the_copied_python_program_logs_in(tmp_path: Path, capsys: pytest.Captur
 
 def test_the_command_line_checks_the_properties(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "client.properties"
-    path.write_text("security.protocol=SASL_PLAINTEXT\n")
+    path.write_text("security.protocol=SASL_PLAINTEXT\n", encoding="utf-8")
     with pytest.raises(typer.Exit):
         read_attachment("127.0.0.1:1", False, NOTHING_GIVEN, path)
     assert "requires sasl.mechanism" in capsys.readouterr().err
-    path.write_text("security.protocol=SASL_PLAINTEXT\nsasl.mechanisms=PLAIN\nsasl.username=a\nsasl.password=b\n")
+    path.write_text("security.protocol=SASL_PLAINTEXT\nsasl.mechanisms=PLAIN\nsasl.username=a\nsasl.password=b\n", encoding="utf-8")
     assert read_attachment("SASL_PLAINTEXT://127.0.0.1:1", False, NOTHING_GIVEN, path).properties_file == str(path)
 
 

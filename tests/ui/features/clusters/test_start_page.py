@@ -25,7 +25,7 @@ SMALL = ClusterOptions(brokers=1, controllers=1, port=0)
 
 @pytest.fixture
 def home(qtbot: QtBot, tmp_path: Path) -> Path:
-    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n")
+    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n", encoding="utf-8")
     return tmp_path
 
 

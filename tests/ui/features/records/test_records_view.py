@@ -233,7 +233,7 @@ def test_huge_binary_and_null_values(live, view):
 
 def test_records_are_decoded_and_searched_by_a_schema(live, view, tmp_path):
     schema = tmp_path / "reading.avsc"
-    schema.write_text(json.dumps({"type": "record", "name": "Reading", "fields": [{"name": "degrees", "type": "int"}]}))
+    schema.write_text(json.dumps({"type": "record", "name": "Reading", "fields": [{"name": "degrees", "type": "int"}]}), encoding="utf-8")
     live.lab.create_topic("readings", 1)
     produce(live.lab, "readings", [{"value": b"\x0e"}, {"value": b"\x3c"}, {"value": b"\xff"}])
     live.wait(lambda: "readings" in live.context.cluster.topics)

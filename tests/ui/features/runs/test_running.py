@@ -64,7 +64,7 @@ subprocess.run([sys.executable, {NAME!r}])
 
 @pytest.fixture(autouse=True)
 def project(tmp_path: Path) -> Path:
-    (tmp_path / NAME).write_text(CONSUMER)
+    (tmp_path / NAME).write_text(CONSUMER, encoding="utf-8")
     return tmp_path
 
 
@@ -131,7 +131,7 @@ def test_a_crashed_consumer_is_started_after_the_skip(live: LiveWindow, project:
 def test_a_running_consumer_is_restarted_without_waiting_for_its_session(live: LiveWindow, project: Path) -> None:
     context = live.context
     run_consumer(live, project)
-    (project / NAME).write_text(CONSUMER.replace("reserved", "booked"))
+    (project / NAME).write_text(CONSUMER.replace("reserved", "booked"), encoding="utf-8")
     old_pid = run_of(context).pid
     live.trigger("runs.restart")
     live.wait(lambda: run_of(context).pid not in (old_pid, None))
@@ -176,7 +176,7 @@ def test_a_stopped_program_is_started_again_if_nothing_is_changed(live: LiveWind
 
 def test_the_page_follows_a_program_that_connects_under_another_name(live: LiveWindow, project: Path) -> None:
     context = live.context
-    (project / "wrapper.py").write_text(WRAPPER)
+    (project / "wrapper.py").write_text(WRAPPER, encoding="utf-8")
     live.trigger("runs.run")
     submit_command(project, "wrapper.py")
     live.wait(lambda: context.selection.link == Link.application("wrapper.py"))
@@ -188,7 +188,7 @@ def test_the_page_follows_a_program_that_connects_under_another_name(live: LiveW
 
 def test_a_command_from_a_terminal_is_shown_before_it_is_started(live: LiveWindow, project: Path) -> None:
     context = live.context
-    (project / NAME).write_text("raise SystemExit(3)")
+    (project / NAME).write_text("raise SystemExit(3)", encoding="utf-8")
     variables = {"KAFKALAB_URL": live.lab.control_url, "KAFKALAB_TOKEN": live.lab.control_token, "PATH": str(Path(sys.executable).parent)}
     command = [sys.executable, "-m", "kafkalab", "run", "--", "python", NAME]
     subprocess.run(command, cwd=project, env=python_environment() | variables, stdin=subprocess.DEVNULL, timeout=WAIT_S, check=False)
@@ -227,7 +227,7 @@ def test_a_log_file_becomes_the_applications_output(live: LiveWindow, project: P
     dialog.directory.edit.setText(str(project))
     dialog.submit()
     live.wait(lambda: run_of(context).origin == "log")
-    (project / "app.log").write_text("from the file\n")
+    (project / "app.log").write_text("from the file\n", encoding="utf-8")
     live.wait(lambda: "from the file" in printed(context))
     live.trigger("runs.unfollow")
     live.wait(lambda: run_of(context).origin == "app")
@@ -236,7 +236,7 @@ def test_a_log_file_becomes_the_applications_output(live: LiveWindow, project: P
 def test_commands_are_stopped_with_the_app_and_remembered(qapp: QApplication, project: Path) -> None:
     options = ClusterOptions(brokers=1, controllers=1, combined=True, port=0, data_dir=project / "cluster")
     file = project / "cluster" / FILE_NAME
-    (project / NAME).write_text("import time\nprint('started')\ntime.sleep(600)")
+    (project / NAME).write_text("import time\nprint('started')\ntime.sleep(600)", encoding="utf-8")
     processes: list[psutil.Process] = []
 
     def run(user: User) -> Steps:
@@ -269,9 +269,9 @@ def test_commands_are_stopped_with_the_app_and_remembered(qapp: QApplication, pr
     if sys.platform != "win32":
         assert file.stat().st_mode & 0o077 == 0
     use_program(options, project, start_again)
-    stored = json.loads(file.read_text())
+    stored = json.loads(file.read_text(encoding="utf-8"))
     stored["runs"][0]["variables"] = [["PYTHONSTARTUP", "other.py"]]
-    file.write_text(json.dumps(stored))
+    file.write_text(json.dumps(stored), encoding="utf-8")
     use_program(options, project, see_edited)
 
 

@@ -55,7 +55,7 @@ def saved_commands(user: User) -> dict[str, str]:
 
 def test_each_service_has_its_own_buttons_also_after_reopening(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SHELL", raising=False)
-    (tmp_path / "manage.py").write_text(PROGRAM)
+    (tmp_path / "manage.py").write_text(PROGRAM, encoding="utf-8")
     options = ClusterOptions(brokers=1, controllers=1, combined=True, port=0, data_dir=tmp_path / "cluster")
 
     def run_both(user: User) -> Steps:

@@ -132,7 +132,7 @@ def test_a_lesson_directory_lists_its_exercises(qtbot, window, exercises, teache
 
 
 def test_an_invalid_exercise_is_explained(window, exercises, teachers, snapshot):
-    (teachers / "exercise.toml").write_text("format = 99")
+    (teachers / "exercise.toml").write_text("format = 99", encoding="utf-8")
     lessons_of(window.context).choose_folder(teachers.parent)
     assert tiles_in(window, FOLDER)[str(teachers)].accessibleDescription() == snapshot
     exercises.open(teachers)
@@ -150,13 +150,13 @@ def test_a_command_that_does_not_fit_its_field_is_shown_in_full(opened):
 
 def test_a_second_starter_keeps_the_learners_files(opened, checker, home):
     folder = home / "kafka-exercises" / EXERCISE.id
-    (folder / "TASK.md").write_text("my notes")
+    (folder / "TASK.md").write_text("my notes", encoding="utf-8")
     press_in_panel(opened.panel, "starter")
     click_in_menu("Java")
     assert opened.panel.form.command.text() == "java Invoices.java"
     click(opened.panel.form.button)
     assert (folder / "Invoices.java").exists()
-    assert (folder / "TASK.md").read_text() == "my notes"
+    assert (folder / "TASK.md").read_text(encoding="utf-8") == "my notes"
     assert not checker.called
 
 
@@ -282,7 +282,7 @@ def test_the_result_is_saved_in_the_chosen_format(qtbot, opened, choice, name, p
     dialog = opened.panel.findChild(QFileDialog)
     dialog.selectNameFilter(dialog.nameFilters()[choice])
     dialog.accept()
-    assert len(parse((opened.attempt.workspace.folder / name).read_text()))
+    assert len(parse((opened.attempt.workspace.folder / name).read_text(encoding="utf-8")))
 
 
 def test_closing_the_panel_restores_the_layout(window, exercises):

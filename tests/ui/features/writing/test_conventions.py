@@ -112,8 +112,10 @@ def test_generating_starts_with_the_schemas_example(live, topic):
 
 
 def test_an_import_preselects_the_schema_for_documents_and_warns_about_partitions(live, topic, tmp_path):
-    (tmp_path / "dead.jsonl").write_text("".join(f'{{"key": "k{number}", "value": "x", "partition": 0}}\n' for number in range(7)))
-    (tmp_path / "orders.jsonl").write_text("".join(f'{{"id": {number}}}\n' for number in range(7)))
+    (tmp_path / "dead.jsonl").write_text(
+        "".join(f'{{"key": "k{number}", "value": "x", "partition": 0}}\n' for number in range(7)), encoding="utf-8"
+    )
+    (tmp_path / "orders.jsonl").write_text("".join(f'{{"id": {number}}}\n' for number in range(7)), encoding="utf-8")
     dialog = ImportDialog(live.context, topic, tmp_path / "dead.jsonl")
     dialog.present()
     live.wait(dialog.submit_button.isEnabled)

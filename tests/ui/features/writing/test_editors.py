@@ -100,7 +100,7 @@ def test_headers_that_are_not_shown_are_kept(qtbot):
 
 def test_a_schema_is_chosen_and_remembered_for_its_topic_but_no_password(qtbot, store, settings, tmp_path):
     path = tmp_path / "a.proto"
-    path.write_text("message A {}\nmessage {")
+    path.write_text("message A {}\nmessage {", encoding="utf-8")
     chooser, other = FormatChooser(store, "value"), FormatChooser(store, "value")
     for each in (chooser, other):
         qtbot.addWidget(each)
@@ -110,7 +110,7 @@ def test_a_schema_is_chosen_and_remembered_for_its_topic_but_no_password(qtbot, 
     dialog.file.edit.setText(str(path))
     qtbot.waitUntil(lambda: "a.proto, line 2" in dialog.status.text(), timeout=WAIT_MS)
     assert not dialog.submit_button.isEnabled()
-    path.write_text("message A {}\nmessage B { optional int32 n = 1; }")
+    path.write_text("message A {}\nmessage B { optional int32 n = 1; }", encoding="utf-8")
     dialog.file.edit.setText(f'"{path}"')
     qtbot.waitUntil(dialog.submit_button.isEnabled, timeout=WAIT_MS)
     QTest.keyClicks(dialog.message, "B")
@@ -124,4 +124,4 @@ def test_a_schema_is_chosen_and_remembered_for_its_topic_but_no_password(qtbot, 
         registry=RegistryAddress("http://registry.invalid", "app"), subject="payments-value"
     )
     assert FormatStore(None, settings, store.jobs, "attached").choice("orders", "value") == FormatChoice()
-    assert "secret" not in (tmp_path / "saved-items.json").read_text()
+    assert "secret" not in (tmp_path / "saved-items.json").read_text(encoding="utf-8")

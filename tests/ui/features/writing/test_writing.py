@@ -201,8 +201,8 @@ def test_an_export_is_dropped_on_the_window_and_imported(live, tmp_path, name):
     produce(live, name, {"key": b"", "headers": HEADERS}, {"value": b"=1\r\n"}, {"key": b"\xff", "value": b"", "partition": 1})
     export = opened(live, "records.export", ExportDialog)
     export.file.edit.setText(str(tmp_path / name))
-    (tmp_path / name).write_text("older")
-    assert "exists" in submit(live, export) and (tmp_path / name).read_text() == "older"
+    (tmp_path / name).write_text("older", encoding="utf-8")
+    assert "exists" in submit(live, export) and (tmp_path / name).read_text(encoding="utf-8") == "older"
     assert submit(live, export).startswith("Exported 3 records")
     select_new_topic(live, f"copy-{name}", 2)
     select_new_topic(live, f"narrow-{name}")
@@ -217,7 +217,7 @@ def test_an_export_is_dropped_on_the_window_and_imported(live, tmp_path, name):
 
 
 def import_dialog(live, path, content):
-    path.write_text(content)
+    path.write_text(content, encoding="utf-8")
     dialog = opened(live, "records.import", ImportDialog)
     dialog.file.edit.setText(str(path))
     return dialog
@@ -281,7 +281,7 @@ def test_quitting_asks_before_it_stops_the_sending(live, answer, leaves):
 
 @pytest.mark.expects_warnings
 def test_the_only_broker_dies_in_the_middle(qapp, tmp_path, monkeypatch):
-    (tmp_path / "lines.txt").write_text("first\nsecond\n")
+    (tmp_path / "lines.txt").write_text("first\nsecond\n", encoding="utf-8")
     with Lab(brokers=1, controllers=1, port=0) as lab, open_window(lab, tmp_path) as live:
         select_new_topic(live, "fragile")
         writing, importing = opened(live, "records.write", WriteDialog), opened(live, "records.import", ImportDialog)

@@ -63,10 +63,10 @@ def test_a_lab_records_its_events_gauges_commands_requests_and_failure(path: Pat
 
 @pytest.mark.integration
 def test_a_file_that_is_no_recording_keeps_a_lab_from_starting(path: Path) -> None:
-    path.write_text("a thesis")
+    path.write_text("a thesis", encoding="utf-8")
     with pytest.raises(HostError, match="exists and is not a recording"):
         Lab(brokers=1, controllers=1, record=path).start()
-    assert path.read_text() == "a thesis"
+    assert path.read_text(encoding="utf-8") == "a thesis"
 
 
 @pytest.mark.parametrize(
@@ -98,7 +98,7 @@ def test_a_lab_rejects_a_directory_as_its_recording(tmp_path: Path) -> None:
 
 
 def test_an_audit_looks_at_the_files_of_all_its_runs_before_the_first(path: Path) -> None:
-    (last := path.with_stem(f"{path.stem}-rolling-restart")).write_text("a thesis")
+    (last := path.with_stem(f"{path.stem}-rolling-restart")).write_text("a thesis", encoding="utf-8")
     result = CliRunner().invoke(commands, ["audit", "--record", str(path), "--", sys.executable, "-c", "pass"])
     assert result.exit_code == 2 and f"{last} exists and is not a recording" in result.output
     assert list(path.parent.iterdir()) == [last]
@@ -107,7 +107,7 @@ def test_an_audit_looks_at_the_files_of_all_its_runs_before_the_first(path: Path
 @pytest.mark.thorough
 @pytest.mark.parametrize("words", [["serve"], ["exec"], ["audit"], ["scenario", "R1"], ["simulate"]])
 def test_commands_reject_an_invalid_recording_path_before_starting(path: Path, words: list[str]) -> None:
-    path.write_text("a thesis")
+    path.write_text("a thesis", encoding="utf-8")
     command = ["--", sys.executable] if words[0] in ("exec", "audit") else []
     done = subprocess.run(
         [sys.executable, "-m", "kafkalab", *words, "--record", path, *command], capture_output=True, text=True, check=False

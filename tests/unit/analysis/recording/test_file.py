@@ -179,7 +179,7 @@ def test_impossible_capture_rows_are_skipped(path: Path, at: int, wrong: object)
 
 
 def test_only_a_recording_or_an_empty_file_is_replaced(path: Path) -> None:
-    path.write_text("a thesis")
+    path.write_text("a thesis", encoding="utf-8")
     for target in (path, path.parent):
         with pytest.raises(RecordingError, match="exists and is not a recording"):
             save_recording(target, Recording())
@@ -187,8 +187,8 @@ def test_only_a_recording_or_an_empty_file_is_replaced(path: Path) -> None:
             GrowingFile(target, About())
     with pytest.raises(RecordingError, match="cannot be written"):
         save_recording(path / "below", Recording())
-    assert path.read_text() == "a thesis" and list(path.parent.iterdir()) == [path]
-    path.write_text("")
+    assert path.read_text(encoding="utf-8") == "a thesis" and list(path.parent.iterdir()) == [path]
+    path.write_text("", encoding="utf-8")
     save_recording(path, Recording())
     assert is_recording(path)
 

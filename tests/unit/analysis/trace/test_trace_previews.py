@@ -107,7 +107,7 @@ def test_the_schema_name_tells_equal_data_apart(tmp_path: Path, kind: FormatKind
     records = []
     for name in ("Paid", "Declined"):
         path = (tmp_path / name).with_suffix(suffix)
-        path.write_text(schema.replace("NAME", name))
+        path.write_text(schema.replace("NAME", name), encoding="utf-8")
         choice = FormatChoice(kind, str(path))
         records.append(record(open_format(choice).encode(json.dumps({"id": TRACED})), choice=choice))
     assert previews(*records) == [[("schema", "Paid")], [("schema", "Declined")]]

@@ -38,7 +38,7 @@ def told(entries: tuple[ConfigEntry, ...]) -> dict[str, str]:
 
 
 def golden(name: str) -> dict[str, str]:
-    lines = (GOLDEN / name).read_text().splitlines()
+    lines = (GOLDEN / name).read_text(encoding="utf-8").splitlines()
     return {line.partition("=")[0]: line for line in lines if line}
 
 

@@ -44,7 +44,7 @@ def test_a_comment_in_another_code_page_does_not_affect_other_lines(tmp_path: Pa
 def test_a_large_file_takes_no_memory(tmp_path: Path) -> None:
     file = tmp_path / "server.properties"
     # Python 3.14 reads files in 128 KiB chunks.
-    file.write_text("".join(f"{'x' * 90}.{number}=1\n" for number in range(50_000)))
+    file.write_text("".join(f"{'x' * 90}.{number}=1\n" for number in range(50_000)), encoding="utf-8")
     tracemalloc.start()
     try:
         assert sum(1 for _ in read_properties(file)) == 50_000
@@ -58,7 +58,7 @@ def test_a_large_file_takes_no_memory(tmp_path: Path) -> None:
 @pytest.mark.parametrize("text", ["x=1\na=" + "9" * LINE_LENGTH_MAX, "x=1\na=1" + "\\\n9" * LINE_LENGTH_MAX])
 def test_an_endless_line_is_rejected_without_reading_it(text: str, tmp_path: Path) -> None:
     file = tmp_path / "server.properties"
-    file.write_text(text)
+    file.write_text(text, encoding="utf-8")
     with pytest.raises(ConfigError, match=r"server\.properties, line 2: a config entry cannot be longer than 1048576 characters"):
         list(read_properties(file))
 

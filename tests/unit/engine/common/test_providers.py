@@ -36,11 +36,11 @@ def secrets(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     Path("keys/pass").write_bytes(SECRET.encode())
     Path("keys/line").write_bytes(b"one\r\n")
     Path("keys/binary").write_bytes(SECRET.encode() + b"\xff")
-    Path("keys/broken").write_text(f"={SECRET}\n")
+    Path("keys/broken").write_text(f"={SECRET}\n", encoding="utf-8")
 
 
 def written(name: str, settings: dict[str, str]) -> str:
-    Path(name).write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+    Path(name).write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
     return name
 
 
@@ -96,8 +96,8 @@ def test_allowed_paths_confine_a_provider(tmp_path: Path) -> None:
 @pytest.mark.integration
 def test_brokers_and_clients_log_in_with_variables_and_keep_no_secret(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
-    Path("keys/listeners").write_text(f"SASL_PLAINTEXT://{HOST}:0")
-    Path("keys/count").write_text("2\n")
+    Path("keys/listeners").write_text(f"SASL_PLAINTEXT://{HOST}:0", encoding="utf-8")
+    Path("keys/count").write_text("2\n", encoding="utf-8")
     server = {
         "listeners": "${dir:keys:listeners}",
         "num.partitions": "${dir:keys:count}",

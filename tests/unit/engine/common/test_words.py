@@ -43,7 +43,7 @@ def test_an_open_quote_is_an_error() -> None:
 @pytest.mark.parametrize("form", ['-Xmx1g {}="{}"', '-Xmx1g "{}={}"', '"-Xmx1g {}={}"'])
 def test_kafka_opts_with_a_space_in_a_path(form: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     option, path = "-Djava.security.auth.login.config", tmp_path / "jaas - Copy.conf"
-    path.write_text("")
+    path.write_text("", encoding="utf-8")
     assert jaas_sections_of(form.format(option, path))[0] == str(path)
     assert jaas_sections_of(form.format(option, path.as_uri()))[0] == str(path)
     monkeypatch.setenv("KAFKA_OPTS", form.format("-Da", r"\\host\My Files"))

@@ -167,7 +167,7 @@ def test_a_log_directory_tells_its_partitions_and_checkpoints(tmp_path: Path) ->
     assert (reader.partitions(), reader.high_watermarks, reader.clean_shutdown_epoch) == ({}, {}, None)
     for name in ("orders-0", "with-dashes-12", "__cluster_metadata-0", "orders-1.0f1e-delete", "notes", "orders-3-stray"):
         (tmp_path / name).mkdir()
-    (tmp_path / "plain-1").write_text("a file")
+    (tmp_path / "plain-1").write_text("a file", encoding="utf-8")
     assert list(reader.partitions()) == [
         TopicPartition("__cluster_metadata", 0),
         TopicPartition("orders", 0),
@@ -179,14 +179,14 @@ def test_a_log_directory_tells_its_partitions_and_checkpoints(tmp_path: Path) ->
         ("replication-offset-checkpoint", 3),
         ("cleaner-offset-checkpoint", 4),
     ):
-        (tmp_path / name).write_text(f"0\n1\norders 0 {offset}\n")
+        (tmp_path / name).write_text(f"0\n1\norders 0 {offset}\n", encoding="utf-8")
     told = (reader.recovery_points, reader.log_start_offsets, reader.high_watermarks, reader.cleaner_offsets)
     assert [list(entry.values()) for entry in told] == [[1], [2], [3], [4]]
     for content, epoch in ((b'{"version":0,"brokerEpoch":17}', 17), (b"[]", -1), (b"\xff", -1), (b'{"brokerEpoch":"x"}', -1)):
         (tmp_path / ".kafka_cleanshutdown").write_bytes(content)
         assert reader.clean_shutdown_epoch == epoch
     assert PartitionReader(tmp_path / "orders-0").topic_id is None
-    (tmp_path / "meta.properties").write_text("version=1\ncluster.id=c\nnode.id=4\ndirectory.id=AAAAAAAAAAAAAAAAAAAAZQ\n")
+    (tmp_path / "meta.properties").write_text("version=1\ncluster.id=c\nnode.id=4\ndirectory.id=AAAAAAAAAAAAAAAAAAAAZQ\n", encoding="utf-8")
     assert reader.meta_properties.node_id == 4
 
 

@@ -27,7 +27,7 @@ def test_a_written_state_is_read_back(tmp_path: Path) -> None:
 
 def test_the_format_matches_kafka(tmp_path: Path) -> None:
     FileQuorumStateStore(FileStorage(), tmp_path, (1,)).write(ElectionState(2, 1, 1))
-    assert json.loads((tmp_path / QUORUM_STATE_FILE).read_text()) == {
+    assert json.loads((tmp_path / QUORUM_STATE_FILE).read_text(encoding="utf-8")) == {
         "clusterId": "",
         "leaderId": 1,
         "leaderEpoch": 2,
@@ -56,7 +56,7 @@ def test_the_format_matches_kafka(tmp_path: Path) -> None:
     ],
 )
 def test_an_invalid_file_is_rejected_with_its_name(tmp_path: Path, text: str) -> None:
-    (tmp_path / QUORUM_STATE_FILE).write_text(text)
+    (tmp_path / QUORUM_STATE_FILE).write_text(text, encoding="utf-8")
     with pytest.raises(QuorumStateError, match=QUORUM_STATE_FILE):
         FileQuorumStateStore(FileStorage(), tmp_path).read()
 
@@ -71,7 +71,7 @@ def test_version_1_contains_the_directory_id_of_the_candidate(tmp_path: Path) ->
     directory_id = uuid.UUID(int=77)
     state = ElectionState(5, -1, 102, directory_id, 1)
     FileQuorumStateStore(FileStorage(), tmp_path).write(state)
-    assert json.loads((tmp_path / QUORUM_STATE_FILE).read_text()) == {
+    assert json.loads((tmp_path / QUORUM_STATE_FILE).read_text(encoding="utf-8")) == {
         "leaderId": -1,
         "leaderEpoch": 5,
         "votedId": 102,

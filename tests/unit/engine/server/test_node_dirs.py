@@ -35,7 +35,7 @@ def test_new_directories_are_formatted_and_keep_their_ids(tmp_path: Path, count:
 
 def test_a_legacy_directory_gets_a_permanent_directory_id(tmp_path: Path) -> None:
     file = tmp_path / "meta.properties"
-    file.write_text("#\n#Mon Jan 01 00:00:00 UTC 2024\ncluster.id=c\nversion=1\nnode.id=1\n")
+    file.write_text("#\n#Mon Jan 01 00:00:00 UTC 2024\ncluster.id=c\nversion=1\nnode.id=1\n", encoding="utf-8")
     with pytest.raises(StorageError, match=r"directory\.id is missing"):
         MetaProperties.read(file)
     _, made = open_node(tmp_path, 1)
@@ -52,7 +52,7 @@ def test_any_log_directory_except_the_first_may_fail(tmp_path: Path) -> None:
     directories, _ = open_node(tmp_path, 3, storage=storage)
     assert list(directories.failures) == [tmp_path / "dir-2"]
     assert directories.ids == {path: found for path, found in before.ids.items() if path.name != "dir-2"}
-    (tmp_path / "dir-3" / "meta.properties").write_text("nonsense")
+    (tmp_path / "dir-3" / "meta.properties").write_text("nonsense", encoding="utf-8")
     directories, _ = open_node(tmp_path, 3)
     assert list(directories.failures) == [tmp_path / "dir-3"] and "meta.properties" in directories.failures[tmp_path / "dir-3"]
     storage.set_faults([DiskFault(DiskFaultKind.VANISHED, str(tmp_path / "dir-1"))])

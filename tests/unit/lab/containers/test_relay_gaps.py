@@ -18,7 +18,7 @@ def in_project(tmp_path, monkeypatch):
 
 
 def warnings(script="", **services):
-    Path("bin/setup.sh").write_text(script)
+    Path("bin/setup.sh").write_text(script, encoding="utf-8")
     return list(map(str, planned(kafka=KAFKA, zk={"image": "zookeeper", "container_name": "keeper"}, **services).report.warnings))
 
 
@@ -63,13 +63,13 @@ def test_a_user_of_the_admin_api_is_named(command, count):
 
 @pytest.mark.parametrize("name", ["README.md", "README.adoc", "README.rst", "readme.txt", "README"])
 def test_a_readme_is_read(name):
-    Path(name).write_text("docker exec kafka bash")
+    Path(name).write_text("docker exec kafka bash", encoding="utf-8")
     (warning,) = warnings()
     assert name in warning
 
 
 def test_an_unknown_port_is_explained(snapshot):
-    Path("README.md").write_text("docker exec kafka kafka-topics --list")
+    Path("README.md").write_text("docker exec kafka kafka-topics --list", encoding="utf-8")
     assert list(map(str, planned(kafka=broker(advertised_listeners="PLAINTEXT://kafka:9092")).report.warnings)) == snapshot
 
 
@@ -85,5 +85,5 @@ def test_an_unknown_port_is_explained(snapshot):
     ],
 )
 def test_mounted_configs_in_the_project_are_read(path, volume, text, count):
-    Path(path).write_text(text)
+    Path(path).write_text(text, encoding="utf-8")
     assert len(warnings(db={"image": "db", "volumes": [volume]})) == count

@@ -96,7 +96,7 @@ def write_from(container: Container, address: str, **config: Any) -> str:
 
 def use_project(layout: Layout, directory: Path) -> Observed:
     network = ProjectNetwork(layout, directory)
-    (directory / "compose.yaml").write_text(yaml.safe_dump({"services": SERVICES}))
+    (directory / "compose.yaml").write_text(yaml.safe_dump({"services": SERVICES}), encoding="utf-8")
     config = {"zookeeper.session.timeout.ms": "600000"}
     cluster = read_compose([directory], ClusterOptions(control=None, config=config), environment={}, relay=network.relay_request)
     relays = {relay.service: relay for relay in cluster.relays}
@@ -209,7 +209,7 @@ def kill_broker(layout: Layout, directory: Path) -> AroundKill:
         "quorum": {"image": "apache/kafka", "environment": voters | of_controller},
         "order-api": {"build": "."},
     }
-    (directory / "compose.yaml").write_text(yaml.safe_dump({"services": services}))
+    (directory / "compose.yaml").write_text(yaml.safe_dump({"services": services}), encoding="utf-8")
     options = ClusterOptions(control=None, config={"broker.session.timeout.ms": "600000"})
     cluster = read_compose([directory], options, environment={}, relay=network.relay_request)
     relay, quorum_relay = cluster.relays
@@ -220,7 +220,7 @@ def kill_broker(layout: Layout, directory: Path) -> AroundKill:
         wait_for(lambda: network.is_healthy(kafka, relay) and network.is_healthy(quorum, quorum_relay), "healthy relays")
         write_from(api, "kafka:9092")
         script = directory / "order_api.py"
-        script.write_text(WRITE + "input()")
+        script.write_text(WRITE + "input()", encoding="utf-8")
         config = json.dumps({"bootstrap.servers": host.bootstrap_servers})
         with subprocess.Popen([sys.executable, str(script), config], stdin=subprocess.PIPE) as in_ide:
             wait_for(lambda: known_by_of(host, "order-api") >= {"container", "process"}, "the service's instance on the host")

@@ -28,7 +28,7 @@ def lab_in(folder: Path) -> Lab:
 def fill(folder: Path) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     for name in LIKE_LEFTOVERS:
-        (folder / name).write_text("mine")
+        (folder / name).write_text("mine", encoding="utf-8")
 
 
 def files_in(folder: Path) -> dict[str, bytes]:
@@ -74,23 +74,25 @@ def test_deleting_a_symlinked_partition_removes_only_the_link(tmp_path: Path) ->
 
 @pytest.mark.parametrize("is_link", [False, pytest.param(True, marks=needs_links)])
 def test_the_lock_file_of_another_program_keeps_its_content(tmp_path: Path, is_link: bool) -> None:
-    (file := tmp_path / ("numbers" if is_link else LOCK_FILE)).write_text(content := "42\n" if is_link else '{"owner": "my program"}')
+    (file := tmp_path / ("numbers" if is_link else LOCK_FILE)).write_text(
+        content := "42\n" if is_link else '{"owner": "my program"}', encoding="utf-8"
+    )
     if is_link:
         (tmp_path / LOCK_FILE).symlink_to(file)
     lock = DirLock(tmp_path)
     with pytest.raises(DirLocked):
         DirLock(tmp_path)
     lock.release()
-    assert file.read_text() == content
+    assert file.read_text(encoding="utf-8") == content
 
 
 def test_keys_that_the_user_has_put_into_the_key_directory_are_kept(tmp_path: Path) -> None:
     login = Login(tmp_path, "alice")
     for turn in (1, 2):
-        (tmp_path / AUTHORITY_KEY_FILE).write_text(unreadable := f"an encrypted key {turn}")
-        login.key_file.write_text(foreign := Authority.create("My company").issue("alice").pem())
+        (tmp_path / AUTHORITY_KEY_FILE).write_text(unreadable := f"an encrypted key {turn}", encoding="utf-8")
+        login.key_file.write_text(foreign := Authority.create("My company").issue("alice").pem(), encoding="utf-8")
         Keys(tmp_path).certify(login)
-        assert (tmp_path / f"{AUTHORITY_KEY_FILE}.kept-{turn}").read_text() == unreadable
-        assert (tmp_path / f"alice.pem.kept-{turn}").read_text() == foreign
+        assert (tmp_path / f"{AUTHORITY_KEY_FILE}.kept-{turn}").read_text(encoding="utf-8") == unreadable
+        assert (tmp_path / f"alice.pem.kept-{turn}").read_text(encoding="utf-8") == foreign
     Keys(tmp_path).certify(login, ["another.example"])
     assert len(list(tmp_path.glob("*.kept-*"))) == 4

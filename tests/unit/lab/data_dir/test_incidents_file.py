@@ -63,7 +63,7 @@ def test_format_1_is_written():
 )
 def test_an_unusable_file_is_rejected_and_not_deleted(tmp_path, old, new):
     path = tmp_path / FILE_NAME
-    path.write_text(SAMPLE.read_text().replace(old, new))
+    path.write_text(SAMPLE.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
     with pytest.raises(UnusableFile):
         read_incidents(path)
     delete_incidents(path)

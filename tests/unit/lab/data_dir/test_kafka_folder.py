@@ -100,7 +100,7 @@ def write_node(folder: Path, *, voters: Sequence[int], brokers: Sequence[int], n
 
 
 def write_identity(folder: Path, text: str) -> None:
-    (folder / "meta.properties").write_text(f"#\n#Mon Dec 01 10:00:00 UTC 2025\n{text}")
+    (folder / "meta.properties").write_text(f"#\n#Mon Dec 01 10:00:00 UTC 2025\n{text}", encoding="utf-8")
 
 
 def write_partition(folder: Path) -> None:
@@ -155,7 +155,9 @@ def test_one_of_several_log_directories_is_rejected_and_one_that_was_only_format
 def test_a_kafkalab_cluster_next_to_a_kafka_node_directory_still_opens(tmp_path: Path) -> None:
     write_node(tmp_path, voters=[1], brokers=[1])
     nodes = '{"1": {"roles": ["broker", "controller"], "broker_port": 1, "controller_port": 2}}'
-    (tmp_path / "cluster.json").write_text(f'{{"version": 1, "cluster_id": "{CLUSTER_ID}", "host": "127.0.0.1", "nodes": {nodes}}}')
+    (tmp_path / "cluster.json").write_text(
+        f'{{"version": 1, "cluster_id": "{CLUSTER_ID}", "host": "127.0.0.1", "nodes": {nodes}}}', encoding="utf-8"
+    )
     assert find_kafka_node(tmp_path) is None
 
 

@@ -111,12 +111,13 @@ def test_mavens_own_copies_and_its_mirror_with_its_login_are_used(machine: JavaM
         f"""<settings xmlns="http://maven.apache.org/SETTINGS/1.0.0"><mirrors>
         <mirror><id>other</id><mirrorOf>*, !central</mirrorOf><url>{machine.url}/other</url></mirror>
         <mirror><id>ours</id><mirrorOf>external:*</mirrorOf><url>{machine.url}/</url></mirror></mirrors>
-        <servers><server><id>ours</id><username>a</username><password>${{env.WORD}}</password></server></servers></settings>"""
+        <servers><server><id>ours</id><username>a</username><password>${{env.WORD}}</password></server></servers></settings>""",
+        encoding="utf-8",
     )
     assert maven_repository().url == f"{machine.url}/"
     fetch()
     assert machine.asked == [(f"/{TWO}", "Basic YTpi")] and class_path(CONNECT)[0] == own
-    settings.write_text("<settings>")
+    settings.write_text("<settings>", encoding="utf-8")
     with pytest.raises(HostError, match=r"settings\.xml cannot be read"):
         maven_repository()
 

@@ -151,7 +151,7 @@ def test_the_scripts_ask_before_a_download_and_keep_rest_on_loopback(
     machine: JavaMachine, capfd: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("kafkalab.lab.plan.ports.is_port_free", lambda host, port: True)
-    (worker := machine.folder / "worker.properties").write_text("play = dies\n")
+    (worker := machine.folder / "worker.properties").write_text("play = dies\n", encoding="utf-8")
     assert launch.run("connect-standalone", [str(worker)]) == 1
     assert "Allow this with --download" in capfd.readouterr().err and machine.asked == []
     assert launch.run("connect-standalone", ["--download", str(worker), "source.properties"]) == 1

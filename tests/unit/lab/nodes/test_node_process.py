@@ -181,7 +181,7 @@ def test_a_paused_process_is_stopped_by_the_system(lab: Lab) -> None:
     lab.pause(2)
     stat = Path(f"/proc/{pid_of(lab, 2)}/stat")
     if stat.exists():
-        assert stat.read_text().rpartition(")")[2].split()[0] == "T"
+        assert stat.read_text(encoding="utf-8").rpartition(")")[2].split()[0] == "T"
     lab.resume(2)
     lab.wait_until_healthy(WAIT_S)
     lab.pause(1)

@@ -48,7 +48,7 @@ def test_only_a_directory_with_an_ensemble_has_the_new_format(tmp_path: Path) ->
     for version, ensemble in ((1, EnsembleOptions()), (2, THREE)):
         (folder := tmp_path / str(version)).mkdir()
         planned(folder, ensemble=ensemble)
-        assert json.loads((folder / "cluster.json").read_text())["version"] == version
+        assert json.loads((folder / "cluster.json").read_text(encoding="utf-8"))["version"] == version
 
 
 @pytest.mark.integration
@@ -131,7 +131,7 @@ def test_each_setting_goes_to_the_brokers_or_to_the_ensemble() -> None:
 
 @pytest.mark.expects_warnings
 def test_the_option_chooses_the_mode_and_a_file_does_not(tmp_path: Path) -> None:
-    (file := tmp_path / "server.properties").write_text(OLD_FILE)
+    (file := tmp_path / "server.properties").write_text(OLD_FILE, encoding="utf-8")
     kraft = read_options("serve", {**NOTHING_GIVEN, "config_file": file})
     assert (kraft.zookeeper, kraft.config) == (0, {"num.partitions": "2"})
     chosen = read_options("serve", {**NOTHING_GIVEN, "config_file": file, "zookeeper": 3})

@@ -134,7 +134,7 @@ def test_another_quorum_is_rejected(tmp_path: Path, changes: dict[str, object]) 
     ],
 )
 def test_a_broken_file_is_named(tmp_path: Path, text: str) -> None:
-    (tmp_path / "cluster.json").write_text(text)
+    (tmp_path / "cluster.json").write_text(text, encoding="utf-8")
     with pytest.raises(HostError, match=r"cluster\.json is invalid"):
         planned(tmp_path)
 
@@ -151,13 +151,13 @@ def test_nodes_are_not_looked_for_in_other_log_directories(tmp_path: Path) -> No
             (folder / "broker-2" / directory / "meta.properties").touch()
     for folder, log_dirs in ((single_dir, 1), (three, 3), (three, 4)):
         planned(folder, log_dirs=log_dirs)
-    remembered = (single_dir / "cluster.json").read_text()
+    remembered = (single_dir / "cluster.json").read_text(encoding="utf-8")
     with pytest.raises(
         HostError,
         match=r"1 log directory per node, but 2 were requested\. Set the number of log directories to 1, or choose another data directory",
     ):
         planned(single_dir, log_dirs=2, brokers=4)
-    assert (single_dir / "cluster.json").read_text() == remembered
+    assert (single_dir / "cluster.json").read_text(encoding="utf-8") == remembered
     for fewer in (1, 2):
         with pytest.raises(
             HostError,
@@ -230,7 +230,7 @@ def test_controllers_keep_their_ports_whatever_settings_say_later(tmp_path: Path
 
 
 def test_a_directory_of_a_newer_version_is_rejected_with_a_suggested_fix(tmp_path: Path) -> None:
-    (tmp_path / "cluster.json").write_text('{"version": 3}')
+    (tmp_path / "cluster.json").write_text('{"version": 3}', encoding="utf-8")
     with pytest.raises(
         HostError, match=r"by a newer version of KafkaLab\. Its data format is 3, .* Update KafkaLab or choose another directory"
     ):
@@ -245,11 +245,11 @@ def test_a_format_1_directory_opens_and_default_listeners_keep_that_format(tmp_p
         **{str(node_id): {"roles": ["controller"], "controller_port": ports[i]} for i, node_id in enumerate((101, 102, 103), 3)},
     }
     data = {"version": 1, "cluster_id": "MkU3OEVBNTcwNTJENDM2Qg", "host": "127.0.0.1", "nodes": nodes}
-    (tmp_path / "cluster.json").write_text(json.dumps(data))
+    (tmp_path / "cluster.json").write_text(json.dumps(data), encoding="utf-8")
     assert [node.port for node in planned(tmp_path).nodes] == ports
-    assert json.loads((tmp_path / "cluster.json").read_text()) == data
+    assert json.loads((tmp_path / "cluster.json").read_text(encoding="utf-8")) == data
     planned(tmp_path, config={"advertised.listeners": "PLAINTEXT://kafka.test:0"})
-    later = json.loads((tmp_path / "cluster.json").read_text())
+    later = json.loads((tmp_path / "cluster.json").read_text(encoding="utf-8"))
     assert later["version"] == 1 and later["nodes"]["1"]["broker_port"] == ports[0], "an older program finds its port"
     assert [node.port for node in planned(tmp_path).nodes] == ports
 
@@ -262,9 +262,9 @@ def test_an_address_of_another_machine_is_rejected_with_a_suggested_fix(tmp_path
 
 @pytest.mark.integration
 def test_writing_the_plan_leaves_a_users_file_of_a_similar_name(tmp_path: Path) -> None:
-    (tmp_path / "cluster.tmp").write_text("mine")
+    (tmp_path / "cluster.tmp").write_text("mine", encoding="utf-8")
     planned(tmp_path)
-    assert (tmp_path / "cluster.tmp").read_text() == "mine"
+    assert (tmp_path / "cluster.tmp").read_text(encoding="utf-8") == "mine"
 
 
 @pytest.mark.integration

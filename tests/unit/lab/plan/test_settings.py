@@ -40,7 +40,7 @@ def test_an_unknown_key_and_a_wrong_value_are_named() -> None:
 
 def test_a_key_value_option_overrides_the_file(tmp_path: Path) -> None:
     file = tmp_path / "server.properties"
-    file.write_text("# sample\nnode.id=1\nlisteners=PLAINTEXT://:9092\nnum.partitions=4\nmin.insync.replicas = 2\n")
+    file.write_text("# sample\nnode.id=1\nlisteners=PLAINTEXT://:9092\nnum.partitions=4\nmin.insync.replicas = 2\n", encoding="utf-8")
     settings = {"num.partitions": "6", "min.insync.replicas": "2", "listeners": "PLAINTEXT://:9092"}
     assert read_settings(["num.partitions=6"], file) == settings
     assert "listeners" not in node_settings(settings, 1), "each node is told its own"
@@ -54,7 +54,10 @@ def test_a_file_that_is_not_there_is_named(tmp_path: Path) -> None:
 @pytest.mark.expects_warnings
 def test_keys_that_kafka_4_does_not_know_are_skipped_and_named_at_once(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     file = tmp_path / "server.properties"
-    file.write_text("zookeeper.connect=localhost:2181\nnum.partitons=3\nnum.partitions=2\ninter.broker.protocol.version=2.8\n\x1b[2J=1\n")
+    file.write_text(
+        "zookeeper.connect=localhost:2181\nnum.partitons=3\nnum.partitions=2\ninter.broker.protocol.version=2.8\n\x1b[2J=1\n",
+        encoding="utf-8",
+    )
     assert read_settings([], file) == {"num.partitions": "2"}
     (warning,) = [record.message for record in caplog.records if record.levelname == "WARNING"]
     listed = "'\\x1b[2J', inter.broker.protocol.version, num.partitons (num.partitions?), zookeeper.connect"
@@ -64,7 +67,7 @@ def test_keys_that_kafka_4_does_not_know_are_skipped_and_named_at_once(tmp_path:
 @pytest.mark.expects_warnings
 def test_a_long_list_of_unknown_keys_is_abbreviated(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     file = tmp_path / "server.properties"
-    file.write_text("".join(f"{'key' * 100}.{number}=1\n" for number in range(UNKNOWN_KEYS_NAMED_MAX + 7)))
+    file.write_text("".join(f"{'key' * 100}.{number}=1\n" for number in range(UNKNOWN_KEYS_NAMED_MAX + 7)), encoding="utf-8")
     assert read_settings([], file) == {}
     assert caplog.text.endswith("… and 7 more\n") and len(caplog.text) < 10_000
 
@@ -89,6 +92,6 @@ def test_a_value_that_is_not_allowed_is_reported_with_its_line(line: str, why: s
 @pytest.mark.expects_warnings
 def test_quotes_in_string_values_are_kept_and_reported(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     file = tmp_path / "server.properties"
-    file.write_text("broker.rack='north'\n")
+    file.write_text("broker.rack='north'\n", encoding="utf-8")
     assert read_settings([], file) == {"broker.rack": "'north'"}
     assert "line 1: broker.rack is 'north': the quotes are treated as part of the value" in caplog.text

@@ -60,7 +60,7 @@ def test_values_go_both_ways_whatever_their_size(child: Child) -> None:
 
 def test_nothing_is_imported_from_the_current_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("kafkalab.py", "queue.py"):
-        (tmp_path / name).write_text("raise AssertionError('the wrong module')")
+        (tmp_path / name).write_text("raise AssertionError('the wrong module')", encoding="utf-8")
     monkeypatch.chdir(tmp_path)
     child = Child()
     assert child.ask("give_back", 1) == 1

@@ -21,7 +21,7 @@ FILES = (
 def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in FILES:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text("@exit /b 7" if name.endswith((".bat", ".cmd")) else "#!/bin/sh\nexit 7\n")
+        (tmp_path / name).write_text("@exit /b 7" if name.endswith((".bat", ".cmd")) else "#!/bin/sh\nexit 7\n", encoding="utf-8")
         (tmp_path / name).chmod(0o755)
     monkeypatch.chdir(tmp_path / "project")
     monkeypatch.setenv("PATH", os.pathsep.join([str(tmp_path / "node js"), "", f'"{tmp_path / "later"}"']))

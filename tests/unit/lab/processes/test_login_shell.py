@@ -60,7 +60,7 @@ def profile(request, tmp_path, monkeypatch):
 
 def script(path, text):
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(f"#!/bin/sh\n{text}\n")
+    path.write_text(f"#!/bin/sh\n{text}\n", encoding="utf-8")
     path.chmod(0o755)
     return str(path)
 
@@ -69,7 +69,7 @@ def test_a_program_gets_what_the_profile_exports_whatever_it_prints(profile, mon
     monkeypatch.setenv("UNWANTED", "1")
     monkeypatch.setenv("QT_SCALE_FACTOR", "2")
     monkeypatch.setenv("spring.profiles.active", "dev")
-    profile.write_text(NOISY_PROFILE)
+    profile.write_text(NOISY_PROFILE, encoding="utf-8")
     expected = {
         "JAVA_HOME": "/opt/my jdk",
         "PATH": "/desktop:/opt/tools:/usr/bin:/bin",
@@ -86,7 +86,7 @@ def test_a_program_gets_what_the_profile_exports_whatever_it_prints(profile, mon
 
 
 def test_a_start_from_a_terminal_keeps_its_environment(profile, monkeypatch):
-    profile.write_text("export JAVA_HOME=/profile")
+    profile.write_text("export JAVA_HOME=/profile", encoding="utf-8")
     monkeypatch.delenv(SHELL_VARIABLE)
     monkeypatch.setattr(os, "isatty", lambda descriptor: True)
     note_app_start()
@@ -95,7 +95,7 @@ def test_a_start_from_a_terminal_keeps_its_environment(profile, monkeypatch):
 
 
 def test_a_headless_cluster_keeps_its_environment(profile, monkeypatch):
-    profile.write_text("export JAVA_HOME=/profile")
+    profile.write_text("export JAVA_HOME=/profile", encoding="utf-8")
     monkeypatch.delenv(SHELL_VARIABLE)
     assert tool_environment()["JAVA_HOME"] == "/desktop"
 
@@ -104,20 +104,20 @@ def test_a_headless_cluster_keeps_its_environment(profile, monkeypatch):
 @pytest.mark.parametrize("ending", ["exit 1", "exec /bin/sh", "/bin/sleep 3600"])
 def test_a_profile_that_does_not_finish_is_ignored(profile, ending, monkeypatch, caplog):
     monkeypatch.setattr(login_shell, "SHELL_TIMEOUT_S", 0.5)
-    profile.write_text(f"export JAVA_HOME=/profile\n{ending}\n")
+    profile.write_text(f"export JAVA_HOME=/profile\n{ending}\n", encoding="utf-8")
     assert user_environment()["JAVA_HOME"] == "/desktop"
     assert "login shell" in caplog.text
 
 
 def test_a_child_of_the_app_finds_the_profiles_java(profile, tmp_path):
     java = script(tmp_path / "jdk/bin/java", r'echo "openjdk version \"$JDK_VERSION\""')
-    profile.write_text('export JAVA_HOME="$HOME/jdk" JDK_VERSION=21')
+    profile.write_text('export JAVA_HOME="$HOME/jdk" JDK_VERSION=21', encoding="utf-8")
     code = "from kafkalab.lab.java.runtime import find_java; print(find_java().path)"
     assert subprocess.check_output([sys.executable, "-c", code], env=python_environment(), text=True).strip() == java
 
 
 def test_a_jvm_gets_the_profiles_options_and_variables(profile, tmp_path):
-    profile.write_text("export KAFKA_HEAP_OPTS=-Xmx1g STATUS=7")
+    profile.write_text("export KAFKA_HEAP_OPTS=-Xmx1g STATUS=7", encoding="utf-8")
     assert "-Xmx1g" in user_options()
     workspace = JavaWorkspace()
     try:
@@ -129,13 +129,15 @@ def test_a_jvm_gets_the_profiles_options_and_variables(profile, tmp_path):
 def test_docker_and_editors_come_from_the_profiles_path(profile, tmp_path):
     script(tmp_path / "tools/docker", 'echo "$DOCKER_CONTEXT"')
     editor = script(tmp_path / "tools/code", "")
-    profile.write_text('export PATH="$HOME/tools" DOCKER_CONTEXT=colima')
+    profile.write_text('export PATH="$HOME/tools" DOCKER_CONTEXT=colima', encoding="utf-8")
     assert query("--version").strip() == "colima"
     assert find_program("code") == editor
 
 
 def test_a_compose_file_is_read_with_the_variables_that_docker_gets(profile, tmp_path):
-    profile.write_text("export PARTITIONS=9")
+    profile.write_text("export PARTITIONS=9", encoding="utf-8")
     path = tmp_path / "compose.yaml"
-    path.write_text("services:\n  kafka:\n    image: apache/kafka\n    environment:\n      KAFKA_NUM_PARTITIONS: ${PARTITIONS:-2}\n")
+    path.write_text(
+        "services:\n  kafka:\n    image: apache/kafka\n    environment:\n      KAFKA_NUM_PARTITIONS: ${PARTITIONS:-2}\n", encoding="utf-8"
+    )
     assert read_compose([path]).options.config["num.partitions"] == "9"

@@ -24,10 +24,10 @@ def test_myid_chooses_the_line_of_an_ensemble(tmp_path: Path) -> None:
     settings = {"dataDir": str(tmp_path), **SERVERS}
     with pytest.raises(ConfigError, match="myid file is missing"):
         single_zookeeper_spec(settings)
-    (tmp_path / "myid").write_text("4\n")
+    (tmp_path / "myid").write_text("4\n", encoding="utf-8")
     with pytest.raises(ConfigError, match="not in the peer list"):
         single_zookeeper_spec(settings)
-    (tmp_path / "myid").write_text("2\n")
+    (tmp_path / "myid").write_text("2\n", encoding="utf-8")
     spec = single_zookeeper_spec(settings)
     assert (spec.node_id, [endpoint.port for endpoint in spec.endpoints]) == (2, [2182, 2889])
     assert spec.ensemble == {1: ("localhost", 2888), 2: ("::1", 2889), 3: ("localhost", 2890)}

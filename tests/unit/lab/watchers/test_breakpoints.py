@@ -69,7 +69,7 @@ def test_a_plain_breakpoint_keeps_its_transaction_while_heartbeats_continue(tmp_
     def states():
         return {key.transactional_id: level.state for key, level in lab.hub.view().of(TransactionKey).items()}
 
-    (tmp_path / "billing.py").write_text(AT_BREAKPOINT)
+    (tmp_path / "billing.py").write_text(AT_BREAKPOINT, encoding="utf-8")
     config = {
         **LONG_SESSIONS,
         "transaction.abort.timed.out.transaction.cleanup.interval.ms": 200,

@@ -48,7 +48,7 @@ def started(command: list[str], directory: Path) -> Iterator[subprocess.Popen[by
 
 
 def java(directory: Path, *options: str) -> list[str]:
-    (directory / "Billing.java").write_text(BILLING)
+    (directory / "Billing.java").write_text(BILLING, encoding="utf-8")
     return ["java", "-XX:TieredStopAtLevel=1", *options, "Billing.java"]
 
 

@@ -85,24 +85,26 @@ def test_a_header_name_that_is_not_utf_8_keeps_its_bytes(tmp_path, name):
 
 def test_a_decimal_keeps_its_digits_from_a_table_to_the_readable_copy(tmp_path):
     amount = {"type": "bytes", "logicalType": "decimal", "precision": 20, "scale": 2}
-    (tmp_path / "a.avsc").write_text(json.dumps({"type": "record", "name": "A", "fields": [{"name": "amount", "type": amount}]}))
-    (tmp_path / "in.csv").write_text("amount\n99999999999999.99\n")
+    (tmp_path / "a.avsc").write_text(
+        json.dumps({"type": "record", "name": "A", "fields": [{"name": "amount", "type": amount}]}), encoding="utf-8"
+    )
+    (tmp_path / "in.csv").write_text("amount\n99999999999999.99\n", encoding="utf-8")
     avro = FormatChoice(FormatKind.AVRO, str(tmp_path / "a.avsc"))
     (record,) = RecordFile(ImportOptions(tmp_path / "in.csv", value_format=avro)).records()
     assert int.from_bytes(record.value[1:]) == 9999999999999999
     export(tmp_path / "a.jsonl", ListedRecord("t", 0, 0, 0, None, record.value), value_format=avro)
-    assert "99999999999999.99" in (tmp_path / "a.jsonl").read_text()
+    assert "99999999999999.99" in (tmp_path / "a.jsonl").read_text(encoding="utf-8")
 
 
 def test_a_file_that_appears_during_the_export_is_kept(tmp_path):
     def records():
-        path.write_text("mine")
+        path.write_text("mine", encoding="utf-8")
         yield ListedRecord("t", 0, 0, 0, None, b"v")
 
     path = tmp_path / "a.jsonl"
     with pytest.raises(FormatError, match="was not overwritten"):
         export_records(records(), path, {}, threading.Event(), replaces=False)
-    assert (list(tmp_path.iterdir()), path.read_text()) == ([path], "mine")
+    assert (list(tmp_path.iterdir()), path.read_text(encoding="utf-8")) == ([path], "mine")
 
 
 @pytest.mark.skipif(os.name == "nt", reason="requires POSIX file modes and symbolic links")

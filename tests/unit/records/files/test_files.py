@@ -67,7 +67,7 @@ def test_an_export_has_the_facts_of_the_batch_and_a_readable_copy(tmp_path):
         [Record(0, 0, None, None)], base_offset=5, leader_epoch=3, codec=1, producer_id=9, producer_epoch=2, base_sequence=10
     )
     export(tmp_path / "t.jsonl", [ListedRecord("t", 1, 6, 7, b"k", b"\0\0\0\x2a", (), read_header(batch), Standing.COMMITTED)])
-    assert json.loads((tmp_path / "t.jsonl").read_text()) == (
+    assert json.loads((tmp_path / "t.jsonl").read_text(encoding="utf-8")) == (
         {"topic": "t", "partition": 1, "offset": 6, "timestamp": 7, "timestamp_type": "CreateTime", "key": "k", "headers": []}
         | {"value": "AAAAKg==", "value_encoding": "base64", "value_decoded": 42, "compression": "gzip", "transaction": "committed"}
         | {"producer_id": 9, "producer_epoch": 2, "sequence": 11, "leader_epoch": 3}
@@ -83,10 +83,10 @@ def test_an_unfinished_export_leaves_the_older_file_and_nothing_else(tmp_path, f
         cancel.set()
 
     cancel, path = threading.Event(), tmp_path / "t.csv"
-    path.write_text("older")
+    path.write_text("older", encoding="utf-8")
     with pytest.raises(failure):
         export(path, records(), cancel)
-    assert (list(tmp_path.iterdir()), path.read_text()) == ([path], "older")
+    assert (list(tmp_path.iterdir()), path.read_text(encoding="utf-8")) == ([path], "older")
 
 
 def test_export_to_an_unwritable_path(tmp_path):
@@ -160,15 +160,15 @@ def test_a_bad_file_is_explained(tmp_path, name, content, reason):
 
 def test_a_file_that_changed_after_its_check_is_not_sent(tmp_path):
     file = RecordFile(ImportOptions(tmp_path / "a.txt"))
-    file.options.path.write_text("a")
+    file.options.path.write_text("a", encoding="utf-8")
     file.check()
-    file.options.path.write_text("a\nb")
+    file.options.path.write_text("a\nb", encoding="utf-8")
     with pytest.raises(FormatError, match="has changed"):
         next(file.records())
 
 
 def test_columns_whose_numbers_stay_text_are_reported(tmp_path):
     file = RecordFile(ImportOptions(tmp_path / "a.csv"))
-    file.options.path.write_text("id;name;zip;total\n1;a;01234;1,5\n2;b;12345;2,5\n")
+    file.options.path.write_text("id;name;zip;total\n1;a;01234;1,5\n2;b;12345;2,5\n", encoding="utf-8")
     file.check()
     assert file.survey.doubtful_columns == {"zip", "total"}

@@ -33,7 +33,7 @@ def container(records, codec="null", schema=TICKET):
 
 
 def file_format(tmp_path, kind, source):
-    (tmp_path / "schema").write_text(source if isinstance(source, str) else json.dumps(source))
+    (tmp_path / "schema").write_text(source if isinstance(source, str) else json.dumps(source), encoding="utf-8")
     return open_format(FormatChoice(kind, str(tmp_path / "schema")))
 
 

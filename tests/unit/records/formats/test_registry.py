@@ -141,9 +141,9 @@ def test_a_long_id_is_not_looked_up_as_a_short_one(registry):
 
 def test_a_remote_reference_is_not_fetched_and_a_registrys_schema_reads_no_file(registry, tmp_path):
     path, local = tmp_path / "a.json", tmp_path / "local.json"
-    path.write_text(json.dumps({"$ref": f"{registry.url}/remote.json"}))
-    local.write_text("{}")
-    registry.add("remote", path.read_text(), "JSON")
+    path.write_text(json.dumps({"$ref": f"{registry.url}/remote.json"}), encoding="utf-8")
+    local.write_text("{}", encoding="utf-8")
+    registry.add("remote", path.read_text(encoding="utf-8"), "JSON")
     registry.add("local", {"$ref": local.as_uri()}, "JSON")
     for choice in (FormatChoice(FormatKind.JSON_SCHEMA, str(path)), registry.choice("remote"), registry.choice("local")):
         with pytest.raises(FormatError, match="are not downloaded"):

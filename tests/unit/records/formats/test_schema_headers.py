@@ -105,6 +105,6 @@ def test_an_unusable_header_does_not_hide_a_prefix(registry):
 
 @pytest.mark.parametrize(("message", "data"), [("", {"second": 7}), ("First", {"first": 7})])
 def test_a_schema_file_uses_the_headers_message_unless_one_is_chosen(tmp_path, message, data):
-    (tmp_path / "a.proto").write_text(PROTO)
+    (tmp_path / "a.proto").write_text(PROTO, encoding="utf-8")
     choice = FormatChoice(FormatKind.PROTOBUF, str(tmp_path / "a.proto"), message)
     assert decoded(choice, b"\x08\x07", b"\1" + uuid4().bytes + b"\2\2").data == data

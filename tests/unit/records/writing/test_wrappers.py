@@ -32,7 +32,9 @@ def unwrapped(letter, target=None, decoder=PLAIN):
 
 def avro(folder, name, fields):
     path = folder / f"{name}.avsc"
-    path.write_text(json.dumps({"type": "record", "name": name, "fields": [{"name": n, "type": t} for n, t in fields.items()]}))
+    path.write_text(
+        json.dumps({"type": "record", "name": name, "fields": [{"name": n, "type": t} for n, t in fields.items()]}), encoding="utf-8"
+    )
     return FormatChoice(FormatKind.AVRO, str(path))
 
 

@@ -340,7 +340,7 @@ def test_a_change_in_an_indirect_reference_is_found(identity):
 @pytest.mark.integration
 def test_a_reference_is_never_fetched_or_read_from_disk(tmp_path, monkeypatch):
     file = tmp_path / "money.json"
-    file.write_text("{}")
+    file.write_text("{}", encoding="utf-8")
     monkeypatch.chdir(tmp_path)
     with socket.create_server(("127.0.0.1", 0)) as server:
         for target in (file.name, str(file), file.as_uri(), f"http://127.0.0.1:{server.getsockname()[1]}/money.json"):

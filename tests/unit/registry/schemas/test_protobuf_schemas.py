@@ -180,7 +180,7 @@ def test_a_change_of_message_encoding_is_incompatible():
 
 def test_an_import_is_never_read_from_disk(tmp_path, monkeypatch):
     file = tmp_path / "money.proto"
-    file.write_text("message Money {}")
+    file.write_text("message Money {}", encoding="utf-8")
     monkeypatch.chdir(tmp_path)
     for name in (file.name, file.as_posix()):
         with pytest.raises(InvalidSchema, match="Money is not defined"):

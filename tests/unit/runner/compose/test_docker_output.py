@@ -94,7 +94,7 @@ def test_the_words_for_a_lost_relay(snapshot):
 def test_source_lines_come_from_a_mount_or_the_build_context(tmp_path, path, source):
     for name in ("built/src", "mounted"):
         (tmp_path / name).mkdir(parents=True)
-        (tmp_path / name / "main.py").write_text(name.partition("/")[0])
+        (tmp_path / name / "main.py").write_text(name.partition("/")[0], encoding="utf-8")
     mount = {"type": "bind", "source": str(tmp_path / "mounted"), "target": "/live"}
     sources = ServiceSources({"build": {"context": str(tmp_path / "built")}, "volumes": [mount]})
     assert sources.complete(PrintedException("KeyError", "", "python", CodeLocation(path, 1, "f"), "")).location.source == source

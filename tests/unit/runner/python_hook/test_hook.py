@@ -95,13 +95,13 @@ FAILURES = """
 
 @pytest.fixture
 def hook(tmp_path: Path) -> Iterator[PythonHook]:
-    (tmp_path / "fetched.py").write_text(RECORDS)
+    (tmp_path / "fetched.py").write_text(RECORDS, encoding="utf-8")
     with closing(PythonHook(str(tmp_path))) as hook:
         yield hook
 
 
 def write(directory: Path, program: str) -> list[str]:
-    (directory / "billing.py").write_text(dedent(program).lstrip("\n"))
+    (directory / "billing.py").write_text(dedent(program).lstrip("\n"), encoding="utf-8")
     return [sys.executable, "-X", "dev", str(directory / "billing.py")]
 
 
@@ -212,7 +212,7 @@ def test_locates_a_hung_task(tmp_path: Path, hook: PythonHook) -> None:
 
 
 def test_runs_the_sitecustomize_that_it_hides(tmp_path: Path, hook: PythonHook) -> None:
-    (tmp_path / "sitecustomize.py").write_text("NAME = 'own'")
+    (tmp_path / "sitecustomize.py").write_text("NAME = 'own'", encoding="utf-8")
     command = write(tmp_path, "import sitecustomize, sys; print(sitecustomize.NAME, sys.path)")
 
     assert run(command, hook, PYTHONPATH=str(tmp_path)) == run(command, None, PYTHONPATH=str(tmp_path))

@@ -92,8 +92,8 @@ def test_other_exports_are_unwrapped(tmp_path: Path, name: str, text: str) -> No
 
 
 def test_files_for_one_topic_are_concatenated(tmp_path: Path) -> None:
-    (tmp_path / "lines").write_text("plain")
-    (tmp_path / "export").write_text(EXPORT)
+    (tmp_path / "lines").write_text("plain", encoding="utf-8")
+    (tmp_path / "export").write_text(EXPORT, encoding="utf-8")
     (feed,) = parse_feeds([f"orders={tmp_path / 'lines'}", f"orders={tmp_path / 'export'}"], 7)
     assert (feed.size, feed.record(4)[:2], feed.record(5)[:2]) == (7, (None, b"plain"), (b"a", b"first"))
 

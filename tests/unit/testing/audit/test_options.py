@@ -53,9 +53,9 @@ def test_errors_are_named_before_a_cluster_starts(options: list[str], message: s
 @pytest.mark.parametrize("option", ["--json", "--junit"])
 @pytest.mark.parametrize("content", ['{"name": "package"}', '<?xml version="1.0"?>\n<testsuites>\n<testsuite name="pytest">'])
 def test_a_file_that_is_no_report_is_kept(tmp_path: Path, option: str, content: str) -> None:
-    (path := tmp_path / "precious").write_text(content)
+    (path := tmp_path / "precious").write_text(content, encoding="utf-8")
     done = CliRunner().invoke(commands, ["audit", option, str(path), "--", sys.executable])
-    assert done.exit_code == 2 and "is not an audit report" in done.output and path.read_text() == content
+    assert done.exit_code == 2 and "is not an audit report" in done.output and path.read_text(encoding="utf-8") == content
 
 
 @pytest.mark.integration
@@ -77,9 +77,15 @@ def test_strict_fails_a_case_with_a_warning_and_an_earlier_report_is_replaced(
         files = ["--json", str(report), "--junit", str(junit)]
         done = CliRunner().invoke(commands, ["audit", *options, *files, "--fault", "lost-answer", "--", sys.executable])
         assert done.exit_code == status, done.output
-    assert [case["verdict"] for case in json.loads(report.read_text())["cases"]] == ["passed", "failed" if status else "recovered"]
-    assert [(case["name"], case["fault"]) for case in json.loads(report.read_text())["cases"]][1] == ("lost-response", "lost-answer")
+    assert [case["verdict"] for case in json.loads(report.read_text(encoding="utf-8"))["cases"]] == [
+        "passed",
+        "failed" if status else "recovered",
+    ]
+    assert [(case["name"], case["fault"]) for case in json.loads(report.read_text(encoding="utf-8"))["cases"]][1] == (
+        "lost-response",
+        "lost-answer",
+    )
     former_name = ElementTree.parse(junit).find(".//testcase[@name='lost-response']/properties/property[@name='former_name']")
     assert former_name.get("value") == "lost-answer"
     assert "lost-response" in done.output and "lost-answer" not in done.output.partition("rerun:")[0]
-    assert ("With --strict, a warning fails the case." in junit.read_text()) == bool(status)
+    assert ("With --strict, a warning fails the case." in junit.read_text(encoding="utf-8")) == bool(status)

@@ -143,7 +143,7 @@ def test_the_last_value_of_each_key_stays(house: House, codec: Codec) -> None:
     assert (last.base_offset, last.last_offset, last.record_count) == (4, 6, 2)
     assert last.base_timestamp == last.max_timestamp == written_at
     assert house.log.first_dirty_offset == 7
-    assert (house.root / "cleaner-offset-checkpoint").read_text() == "0\n1\norders 0 7\n"
+    assert (house.root / "cleaner-offset-checkpoint").read_text(encoding="utf-8") == "0\n1\norders 0 7\n"
 
 
 def test_a_batch_that_loses_nothing_stays_as_it_is(house: House) -> None:
@@ -826,7 +826,7 @@ def test_the_cleaner_checkpoint_is_reset_after_truncation_recreation_or_tail_los
     house.log.truncate_to(4)
     assert first_dirty_offsets(house.root) == {TP: 4}, "before anything is appended"
     house.manager.abandon()
-    (house.root / "cleaner-offset-checkpoint").write_text("0\n1\norders 0 10\n")
+    (house.root / "cleaner-offset-checkpoint").write_text("0\n1\norders 0 10\n", encoding="utf-8")
     house.open()
     assert house.log.first_dirty_offset == 4 and first_dirty_offsets(house.root) == {TP: 4}, "the log ends there"
     house.manager.delete(TP)
@@ -892,7 +892,7 @@ def test_a_broken_cleaner_checkpoint_only_costs_work(house: House) -> None:
     house.put(("a", "2"))
     house.clean()
     house.manager.close(1)
-    (house.root / "cleaner-offset-checkpoint").write_text("nonsense")
+    (house.root / "cleaner-offset-checkpoint").write_text("nonsense", encoding="utf-8")
     house.storage = FileStorage()
     house.open()
     assert house.log.first_dirty_offset is None

@@ -347,7 +347,7 @@ def test_renamed_and_removed_files_are_not_made_again(disk: Disk) -> None:
 
 def on_disk(log: Log) -> str:
     path = log.directory / "leader-epoch-checkpoint"
-    return path.read_text() if path.exists() else ""
+    return path.read_text(encoding="utf-8") if path.exists() else ""
 
 
 def test_the_leader_epoch_checkpoint_is_written_soon_after_a_change(disk: Disk) -> None:

@@ -39,7 +39,7 @@ def test_offsets_are_written_as_kafka_writes_them(tmp_path: Path, storage: FileS
     assert read_offsets(storage, path) == {}, "Kafka makes such files empty"
     offsets = {TopicPartition("orders", 0): 5, TopicPartition("with-dashes", 12): 2**40}
     OffsetsFile(storage, path, refused).write(offsets)
-    assert path.read_text() == "0\n2\norders 0 5\nwith-dashes 12 1099511627776\n"
+    assert path.read_text(encoding="utf-8") == "0\n2\norders 0 5\nwith-dashes 12 1099511627776\n"
     assert read_offsets(storage, path) == offsets
     assert [entry.name for entry in tmp_path.iterdir()] == [path.name]
 
@@ -101,16 +101,16 @@ def test_a_broken_checkpoint_is_named_with_its_line(tmp_path: Path, storage: Fil
 def test_epochs_must_rise(tmp_path: Path, storage: FileStorage) -> None:
     path = tmp_path / "leader-epoch-checkpoint"
     write_leader_epochs(storage, path, [(0, 0), (3, 17)])
-    assert path.read_text() == "0\n2\n0 0\n3 17\n"
+    assert path.read_text(encoding="utf-8") == "0\n2\n0 0\n3 17\n"
     assert read_leader_epochs(storage, path) == [(0, 0), (3, 17)]
-    path.write_text("0\n2\n3 0\n3 17\n")
+    path.write_text("0\n2\n3 0\n3 17\n", encoding="utf-8")
     with pytest.raises(StorageError, match="line 4: epochs and offsets must increase"):
         read_leader_epochs(storage, path)
 
 
 def test_the_start_offset_of_an_epoch_is_not_below_the_previous_one(tmp_path: Path, storage: FileStorage) -> None:
     path = tmp_path / "leader-epoch-checkpoint"
-    path.write_text("0\n3\n0 0\n1 17\n2 5\n")
+    path.write_text("0\n3\n0 0\n1 17\n2 5\n", encoding="utf-8")
     with pytest.raises(StorageError, match="line 5"):
         read_leader_epochs(storage, path)
 
@@ -124,8 +124,10 @@ def test_properties_round_trip(tmp_path: Path) -> None:
     path = tmp_path / "meta.properties"
     META.write(path)
     assert MetaProperties.read(path) == META
-    assert set(path.read_text().splitlines()) >= {"version=1", "node.id=3", "cluster.id=MkU3OEVBNTcwNTJENDM2Qk"}
-    path.write_text("#\n#Sat Nov 21 03:15:43 UTC 2026\n" + path.read_text() + "\n! also a comment\nunknown=fine\n")
+    assert set(path.read_text(encoding="utf-8").splitlines()) >= {"version=1", "node.id=3", "cluster.id=MkU3OEVBNTcwNTJENDM2Qk"}
+    path.write_text(
+        "#\n#Sat Nov 21 03:15:43 UTC 2026\n" + path.read_text(encoding="utf-8") + "\n! also a comment\nunknown=fine\n", encoding="utf-8"
+    )
     assert MetaProperties.read(path) == META
 
 
@@ -142,7 +144,7 @@ def test_properties_round_trip(tmp_path: Path) -> None:
 def test_broken_properties_say_what_is_wrong(tmp_path: Path, change: tuple[str, str], complaint: str) -> None:
     path = tmp_path / "meta.properties"
     META.write(path)
-    path.write_text(path.read_text().replace(*change))
+    path.write_text(path.read_text(encoding="utf-8").replace(*change), encoding="utf-8")
     with pytest.raises(StorageError) as error:
         MetaProperties.read(path)
     assert str(path) in str(error.value) and complaint in str(error.value)

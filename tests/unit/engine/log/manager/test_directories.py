@@ -244,7 +244,7 @@ def test_foreign_files_are_left_alone(house: House) -> None:
     ]
     for path in foreign:
         path.parent.mkdir(exist_ok=True)
-        path.write_text("not mine")
+        path.write_text("not mine", encoding="utf-8")
     (log_dir / "lost+found").mkdir()
     (log_dir / "t-0" / "folder").mkdir()
     manager = house.open()
@@ -252,7 +252,7 @@ def test_foreign_files_are_left_alone(house: House) -> None:
     log = manager.get(tp(0))
     assert log is not None and log.log_end_offset == 3
     manager.close(1)
-    assert all(path.read_text() == "not mine" for path in foreign)
+    assert all(path.read_text(encoding="utf-8") == "not mine" for path in foreign)
 
 
 def test_a_clock_that_jumps_back_does_no_harm(house: House) -> None:
@@ -273,7 +273,7 @@ def take_away(house: House, number: int) -> Path:
     """Make a partition's directory unusable by putting something else at its path."""
     directory = next(path / f"t-{number}" for path in house.dirs if (path / f"t-{number}").exists())
     directory.rename(directory.with_name("aside"))
-    directory.write_text("no directory")
+    directory.write_text("no directory", encoding="utf-8")
     return directory
 
 
@@ -336,7 +336,7 @@ def test_topic_deletion_removes_only_its_own_offline_log(house: House) -> None:
     house.clock.advance(0)
     assert house.listener.replicas == [0, 1]
     directories = [path / f"t-{number}" for number in range(2) for path in house.dirs if (path / f"t-{number}").exists()]
-    (directories[1] / "partition.metadata").write_text("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAABw")
+    (directories[1] / "partition.metadata").write_text("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAABw", encoding="utf-8")
     manager.delete(tp(0))
     manager.delete(tp(1))
     assert [directory.exists() for directory in directories] == [False, True]

@@ -60,7 +60,7 @@ def test_a_clean_stop_is_noticed_and_its_marker_used_once(house: House) -> None:
     manager.write_high_watermarks({ORDERS: 4, PAYMENTS: 3})
     manager.close(42)
     assert house.file(".kafka_cleanshutdown").read_bytes() == b'{"version":0,"brokerEpoch":42}'
-    assert house.file("recovery-point-offset-checkpoint").read_text() == "0\n2\norders 0 5\npay-ments 11 3\n"
+    assert house.file("recovery-point-offset-checkpoint").read_text(encoding="utf-8") == "0\n2\norders 0 5\npay-ments 11 3\n"
 
     manager = house.open()
     assert manager.clean_shutdown_epoch == 42
@@ -148,15 +148,15 @@ def test_periodic_checkpoints_and_retention_run(house: House) -> None:
     manager.start(high_watermark=lambda tp: 25, checkpoint_interval_ms=100, start_offsets_interval_ms=300, retention_check_interval_ms=2000)
     house.clock.advance(100)
     boundary = log.segments()[-1].base_offset
-    assert house.file("recovery-point-offset-checkpoint").read_text() == f"0\n1\norders 0 {boundary}\n"
+    assert house.file("recovery-point-offset-checkpoint").read_text(encoding="utf-8") == f"0\n1\norders 0 {boundary}\n"
     assert log.log_start_offset == 0
     house.clock.advance(1900)
     assert 0 < log.log_start_offset <= 25
     log.increment_log_start_offset(29)
     house.clock.advance(99)
-    assert " 29" not in house.file("log-start-offset-checkpoint").read_text()
+    assert " 29" not in house.file("log-start-offset-checkpoint").read_text(encoding="utf-8")
     house.clock.advance(1)
-    assert house.file("log-start-offset-checkpoint").read_text() == "0\n1\norders 0 29\n"
+    assert house.file("log-start-offset-checkpoint").read_text(encoding="utf-8") == "0\n1\norders 0 29\n"
     manager.abandon()
     assert house.clock.next_due_ms() is None
     again = house.open().get(ORDERS)
@@ -223,11 +223,11 @@ def test_a_broken_checkpoint_stops_the_start(house: House) -> None:
     manager = house.open()
     append(manager, ORDERS, 1)
     manager.close(1)
-    house.file("recovery-point-offset-checkpoint").write_text("0\n1\norders zero 1\n")
+    house.file("recovery-point-offset-checkpoint").write_text("0\n1\norders zero 1\n", encoding="utf-8")
     with pytest.raises(StorageError, match=r"recovery-point-offset-checkpoint, line 3: malformed entry 'orders zero 1'"):
         house.open()
     house.file("recovery-point-offset-checkpoint").unlink()
-    house.file("replication-offset-checkpoint").write_text("nonsense")
+    house.file("replication-offset-checkpoint").write_text("nonsense", encoding="utf-8")
     with pytest.raises(StorageError, match=r"replication-offset-checkpoint, line 1"):
         house.open().read_high_watermarks()
 
@@ -239,7 +239,7 @@ def test_two_directories_share_the_load_but_no_partition(house: House, tmp_path:
         append(manager, TopicPartition("t", number), 1)
     assert [len(list(directory.glob("t-*"))) for directory in house.dirs] == [2, 2]
     manager.write_high_watermarks({TopicPartition("t", number): 1 for number in range(4)})
-    assert [(directory / "replication-offset-checkpoint").read_text().count("t ") for directory in house.dirs] == [2, 2]
+    assert [(directory / "replication-offset-checkpoint").read_text(encoding="utf-8").count("t ") for directory in house.dirs] == [2, 2]
     assert len(manager.read_high_watermarks()) == 4
     manager.close(9)
     (name,) = {path.name for path in house.dirs[0].glob("t-0")} or {"t-1"}
@@ -261,7 +261,7 @@ def test_a_clean_shutdown_marker_without_an_epoch_is_valid(house: House) -> None
     manager = house.open()
     append(manager, ORDERS, 1)
     manager.close(1)
-    house.file(".kafka_cleanshutdown").write_text("")
+    house.file(".kafka_cleanshutdown").write_text("", encoding="utf-8")
     manager = house.open()
     assert manager.clean_shutdown_epoch == -1
     assert not any(log.recovered for log in manager.logs())
@@ -349,7 +349,7 @@ def test_recovery_truncates_at_an_offset_gap_not_caused_by_compaction(
     manager.abandon()
     house.file("orders-0/00000000000000000004.log").write_bytes(b"")
     if checkpoint is not None:
-        house.file("cleaner-offset-checkpoint").write_text(checkpoint)
+        house.file("cleaner-offset-checkpoint").write_text(checkpoint, encoding="utf-8")
     again = house.open().get(ORDERS)
     assert again is not None and again.log_end_offset == ends_at
     assert [record.levelname for record in caplog.records] == (["WARNING"] if checkpoint == "gone" else [])

@@ -99,7 +99,7 @@ def test_a_failed_start_clears_its_progress(tmp_path: Path) -> None:
     manager, _ = start([tmp_path])
     fill(manager, 1)
     manager.close(7)
-    (tmp_path / "recovery-point-offset-checkpoint").write_text("rubbish\n")
+    (tmp_path / "recovery-point-offset-checkpoint").write_text("rubbish\n", encoding="utf-8")
     clock, sink = ManualClock(), ToldOneByOne()
     with pytest.raises(StorageError, match="recovery-point"):
         LogManager([tmp_path], LogConfig(), clock, FileStorage(), sink, NODE).load()

@@ -604,14 +604,14 @@ def test_a_directory_belongs_to_one_topic(tmp_path: Path, clock: ManualClock, st
     assert log.topic_id is None
     log.assign_topic_id(topic_id)
     log.assign_topic_id(topic_id)
-    assert (tmp_path / "orders-0" / "partition.metadata").read_text() == "version: 0\ntopic_id: AAAAAAAAAAAAAAAAABLWhw"
+    assert (tmp_path / "orders-0" / "partition.metadata").read_text(encoding="utf-8") == "version: 0\ntopic_id: AAAAAAAAAAAAAAAAABLWhw"
     with pytest.raises(StorageError):
         log.assign_topic_id(uuid.UUID(int=5))
     assert open_it(None).topic_id == topic_id
     with pytest.raises(StorageError, match=r"orders-0.partition\.metadata: the directory belongs to topic id AAAAAAAAAAAAAAAAABLWhw"):
         open_it(uuid.UUID(int=5))
     log.append_as_leader(batch(b"x"), 0)
-    (tmp_path / "orders-0" / "partition.metadata").write_text("version: 0\ntopic_id: nonsense")
+    (tmp_path / "orders-0" / "partition.metadata").write_text("version: 0\ntopic_id: nonsense", encoding="utf-8")
     with pytest.raises(StorageError, match="malformed"):
         open_it(topic_id)
 

@@ -24,19 +24,19 @@ class Proc:
         for directory in ("self/net", "namespace"):
             (root / directory).mkdir(parents=True)
             (root / directory / "tcp").touch()
-        (root / "namespace/fib_trie").write_text("  |-- 172.18.0.5\n     /32 host LOCAL\n")
+        (root / "namespace/fib_trie").write_text("  |-- 172.18.0.5\n     /32 host LOCAL\n", encoding="utf-8")
         self.list_sockets("tcp", CONNECTED)
 
     def list_sockets(self, table, *lines):
-        (self.root / "namespace" / table).write_text("\n".join(("heading", *lines)))
+        (self.root / "namespace" / table).write_text("\n".join(("heading", *lines)), encoding="utf-8")
 
     def start(self, pid, command, *, parent=1, user=0, sockets=None):
         """Add a process. Without ``sockets``, its descriptors are hidden."""
         directory = self.root / str(pid)
         directory.mkdir()
         (directory / "net").symlink_to(self.root / "namespace")
-        (directory / "status").write_text(f"Name:\tany\nPPid:\t{parent}\nUid:\t{user}\t{user}\t{user}\t{user}\n")
-        (directory / "cmdline").write_text(command.replace(" ", "\0") + "\0")
+        (directory / "status").write_text(f"Name:\tany\nPPid:\t{parent}\nUid:\t{user}\t{user}\t{user}\t{user}\n", encoding="utf-8")
+        (directory / "cmdline").write_text(command.replace(" ", "\0") + "\0", encoding="utf-8")
         if sockets is not None:
             (directory / "fd").mkdir()
             for inode in sockets:

@@ -57,7 +57,7 @@ def run_two_programs_at_one_address(directory: Path) -> Seen:
         servers = next(address for address in lab.listeners.values() if address.startswith("10.77.0.1:"))
         programs = []
         for name, source in (("fraud.py", FRAUD), ("mail.py", MAILER)):
-            (directory / name).write_text(source)
+            (directory / name).write_text(source, encoding="utf-8")
             command = [*inside.split(), sys.executable, str(directory / name)]
             program = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
             programs.append(program)

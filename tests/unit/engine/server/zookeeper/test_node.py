@@ -143,7 +143,7 @@ def test_rows_tell_requests_replies_and_events(server: BareEnsemble, tmp_path: P
         parse_filter("api:zk.getDate")
     export_rows(rows, tmp_path / "rows.pcapng")
     export_rows(rows, tmp_path / "rows.jsonl")
-    assert json.loads((tmp_path / "rows.jsonl").read_text().splitlines()[3])["request"]["path"] == "/a"
+    assert json.loads((tmp_path / "rows.jsonl").read_text(encoding="utf-8").splitlines()[3])["request"]["path"] == "/a"
     chunks = [chunk_without_contents(chunk) for _, _, chunk in server.hub.requests.read(Cursor()).finished]
     recorded = RequestHistory()
     recorded.update(read_requests(request_blocks(StoredRequests(chunks, {}, 0))))
