@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
-from kafkalab.analysis.applications.faults import Faults
+from kafkalab.analysis.applications.faults import PROMPT_RECOVERY_MS, Faults
 from kafkalab.analysis.applications.pace import PATIENCE_FACTOR_MIN, Clock, Pace, Standing
 from kafkalab.analysis.applications.pauses import SUSPENDED
 from kafkalab.analysis.applications.roles import AWAY_AFTER_MS
@@ -86,7 +86,8 @@ class ConsumerWatch:
                     offset = progress.committed if is_commit else progress.fetched_offset
                     backlog = progress.lag.records if is_commit else progress.lag.unfetched or _held_records(reading, progress, now_ms)
                     clock = self._clock(consumer, reading, progress, now_ms, is_held=is_held) if backlog else Clock.RUNNING
-                    standings.append(Standing(reading.topic, progress.partition, offset, backlog, is_commit, clock))
+                    end = progress.lag.end_offset if is_commit else None
+                    standings.append(Standing(reading.topic, progress.partition, offset, backlog, is_commit, clock, end=end))
         self._excuse_slow_fetches(consumer, now_ms)
         consumer.pace.observe(standings, now_ms, interval_ms_min=self._interval_ms_min(consumer))
         for reading, progress in consumer.partitions:
@@ -117,6 +118,9 @@ class ConsumerWatch:
         """Return since when a member has had all that it needs to commit: records, its coordinator, and leaders for its output."""
         session = consumer.client.latest_session(consumer.group)
         if not progress.uncommitted or session is None or not session.has_joined or not session.is_active:
+            return math.inf
+        if consumer.client.instance.cut_off_ms - self._faults.failed_ms > PROMPT_RECOVERY_MS:
+            # A client waits longer after each failed attempt to connect, and kafka-python up to 30 seconds.
             return math.inf
         return math.inf if any(self._faults.offline_outputs(consumer.client.instance.application)) else session.started_ms
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.applications.arrivals import Arrivals
 from kafkalab.analysis.applications.trend import LagBounds, Trend
 
 PATIENCE_MS_MIN: Final = 15_000
@@ -55,6 +56,8 @@ class Standing(NamedTuple):
     """The member that reads the partition, if the pace is that of a whole group."""
     left: LagBounds | None = None
     """The lag that the last commit left, if it may differ from ``backlog``."""
+    end: int | None = None
+    """The end of the log, if it is known."""
 
 
 @dataclass(slots=True, eq=False)
@@ -77,6 +80,14 @@ class Wait:
     is_stalled: bool = False
     is_certain: bool = False
     """Whether the stall was once judged to be certain. Weaker evidence does not take that back."""
+    excused_ms: float = -math.inf
+    """The last time at which the wait did not count against the consumer."""
+    passed_over_ms: float | None = None
+    """When its owner was first seen to have committed, in another partition, records that are clearly newer than those that wait here."""
+    is_passed_over_again: bool = False
+    """Whether its owner has also committed records that arrived after that. One fetch cannot have returned both."""
+    is_left_out: bool = False
+    """Whether the wait is long, and a backlog in another partition does not explain it."""
 
     @property
     def is_overtaken(self) -> bool:
@@ -172,6 +183,7 @@ class PartitionPace:
     advanced_ms: float = -math.inf
     wait: Wait | None = None
     backlog: _Backlog | None = None
+    arrivals: Arrivals = field(default_factory=Arrivals)
 
 
 @dataclass(slots=True)
@@ -193,6 +205,8 @@ class _Advance(NamedTuple):
     is_busy: bool
     is_rewind: bool
     owner: str
+    reached_ms: float
+    """A time after which the newest of its records arrived."""
 
 
 class Pace:
@@ -233,6 +247,7 @@ class Pace:
         if records := sum(advance.records for advance in all_advances):
             self._commit_sizes.append(records)
         busy_owners = {advance.owner for advance in all_advances if advance.is_busy}
+        reached_ms = {advance.owner: advance.reached_ms for advance in sorted(all_advances, key=lambda advance: advance.reached_ms)}
         is_full = sum(standing.backlog for standing in standings) >= max(self._commit_sizes, default=0)
         for name, own in by_topic.items():
             topic = self.topics[name]
@@ -246,7 +261,9 @@ class Pace:
                     elif all_advances:
                         partition.wait.passed_ms = partition.wait.neglected_ms
                     _grade(partition.wait, topic.rhythm, interval_ms_min)
+                    _note_passing(partition.wait, standing.clock, reached_ms.get(standing.owner, -math.inf), now_ms)
             _learn(topic, advances[name], own, step_ms, now_ms)
+            _grade_passing(topic, interval_ms_min, step_ms, now_ms)
 
     def _topic_pace(self, standings: list[Standing], now_ms: float) -> TopicPace:
         """Return a topic's pace. What was learned from fetches says nothing about commits, except how long the first one took."""
@@ -276,6 +293,8 @@ class Pace:
                 advances.append(_advance(partition, standing.offset, standing.owner, busy_ms, now_ms))
                 self.advanced_ms = now_ms
                 self.has_caught_up |= topic.is_commit and not standing.backlog
+            if standing.end is not None:
+                partition.arrivals.add(now_ms, standing.end)
             if standing.backlog:
                 partition.wait = partition.wait or Wait(now_ms)
                 partition.backlog = partition.backlog or _Backlog(now_ms, standing.backlog)
@@ -290,7 +309,8 @@ def _advance(partition: PartitionPace, offset: int, owner: str, busy_ms: float, 
     records = max(0, distance)
     backlog = partition.backlog
     is_busy = backlog is not None and now_ms - backlog.since_ms > busy_ms
-    advance = _Advance(records, partition.wait, is_busy=is_busy, is_rewind=distance < 0, owner=owner)
+    reached_ms = partition.arrivals.take_commit(offset) if records else -math.inf
+    advance = _Advance(records, partition.wait, is_busy=is_busy, is_rewind=distance < 0, owner=owner, reached_ms=reached_ms)
     if backlog is not None:
         backlog.records -= records
         if backlog.records <= 0:
@@ -318,6 +338,28 @@ def _grade(wait: Wait, rhythm: Rhythm, interval_ms_min: float) -> None:
     wait.is_stalled |= proven_ms >= max(patience_ms, patience_ms_min)
     wait.is_late |= wait.is_stalled or proven_ms >= late_ms
     wait.is_delayed |= wait.is_late or proven_ms + wait.held_ms >= late_ms
+
+
+def _note_passing(wait: Wait, clock: Clock, reached_ms: float, now_ms: float) -> None:
+    """Note whether a wait's owner has gone on to newer records. A backlog of older ones explains a wait, but these do not."""
+    if clock is not Clock.RUNNING:
+        wait.excused_ms = now_ms
+        wait.passed_over_ms = None
+        wait.is_passed_over_again = False
+    elif wait.passed_over_ms is not None:
+        wait.is_passed_over_again |= reached_ms - wait.passed_over_ms >= LATE_MS_MIN
+    elif reached_ms - max(wait.since_ms, wait.excused_ms) >= LATE_MS_MIN:
+        wait.passed_over_ms = now_ms
+
+
+def _grade_passing(topic: TopicPace, interval_ms_min: float, step_ms: float, now_ms: float) -> None:
+    patience_ms = max(FIRST_PATIENCE_MS, topic.rhythm.patience_ms, PATIENCE_FACTOR_MIN * interval_ms_min)
+    slow_since_ms = None if topic.trend.growth is None else topic.trend.rising_since_ms
+    for wait in filter(None, (partition.wait for partition in topic.partitions.values())):
+        # Each fetch of a consumer that was already too slow returns so many records that every partition is passed over once.
+        was_slow = slow_since_ms is not None and slow_since_ms < wait.since_ms - step_ms
+        is_passed_over = wait.is_passed_over_again if was_slow else wait.passed_over_ms is not None
+        wait.is_left_out = is_passed_over and now_ms - wait.since_ms >= patience_ms
 
 
 def _learn(topic: TopicPace, advances: list[_Advance], standings: list[Standing], step_ms: float, now_ms: float) -> None:

@@ -194,6 +194,10 @@ class Instance:
     """
     has_disconnected: bool = False
     """Whether it has closed its last connection itself."""
+    last_node_id: int = -1
+    """The node of the connection that closed last."""
+    cut_off_ms: float = -math.inf
+    """The last time at which it had no connection because that node was down."""
     exit_status: int | None = None
     run_id: str = ""
     log_run_ids: tuple[str, ...] = ()

@@ -15,7 +15,7 @@ from kafkalab.analysis.applications.pauses import Pauses
 from kafkalab.analysis.applications.polling import follow_polls, poll_evidence
 from kafkalab.analysis.applications.state import Consumer, Instance, Progress, Reading, Stoppage, TrackedClient
 from kafkalab.analysis.applications.suspects import Suspects
-from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, judge_stall
+from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, MAY_TAKE_TURNS, judge_stall
 from kafkalab.analysis.guesses import guess
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import connector_of
@@ -52,7 +52,7 @@ class StoppageJudge:
             if consumer.presence.has_stopped:
                 yield self._stop(consumer, reading, partitions, now_ms)
             elif consumer.client.instance.is_alive:
-                yield self._stall(consumer, reading, partitions, now_ms)
+                yield self._stall(consumer, reading, partitions, now_ms) or self._passed_over(reading, partitions)
 
     def _stop(self, consumer: Consumer, reading: Reading, partitions: list[Progress], now_ms: float) -> Stoppage | None:
         presence = consumer.presence
@@ -95,6 +95,13 @@ class StoppageJudge:
         if stall is None:
             return None
         return Stoppage("stuck", reading, late, suspect, self._pauses.doubt(consumer.client.instance, now_ms) or guess(stall.doubt), polls)
+
+    def _passed_over(self, reading: Reading, partitions: list[Progress]) -> Stoppage | None:
+        """Report a partition whose wait the pace keeps forgiving, because the consumer has a backlog in another one."""
+        left_out = [progress for progress in partitions if progress.wait is not None and progress.wait.is_left_out]
+        if not left_out or reading.is_shared:
+            return None
+        return Stoppage("stuck", reading, left_out, self._suspects.main(reading, left_out), guess(MAY_TAKE_TURNS))
 
     def _doubt(self, consumer: Consumer, reading: Reading, stalled: list[Progress], polls: PollEvidence | None, now_ms: float) -> str:
         """Return the harmless explanation for a consumer that does not poll, or is not known to, if its fetches and writes allow one."""

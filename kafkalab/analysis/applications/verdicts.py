@@ -24,6 +24,8 @@ _BY_URGENCY: Final[Sequence[Status | GroupCondition]] = (
 )
 MAY_COMMIT_RARELY: Final = translatable("Its usual time between commits is unknown, so it may just commit rarely.")
 MAY_BE_COLLECTING: Final = translatable("Fewer records wait than it usually commits at once, so it may be collecting a batch.")
+MAY_TAKE_TURNS: Final = translatable("It has committed newer records of another partition, but it may work through them in turn.")
+NOT_PROOF: Final = translatable("That alone does not make it the cause.")
 MAY_COME_BACK: Final = translatable("It may have finished its work, or may come back for these records.")
 
 

@@ -56,6 +56,8 @@ class GroupStatus(ByFields):
     other_partitions: int = 0
     """How many other partitions of the topic are stalled."""
     record: WaitingRecord | None = None
+    is_only_suspect: bool = False
+    """Whether the record is unusual itself, and no other partition has a record at which the group can have stopped."""
     seen_since_ms: float = 0.0
     """When the problem's first sign was observed."""
     began_earlier: bool = False

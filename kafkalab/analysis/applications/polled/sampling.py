@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.consumers import REBALANCING, framework_commit_ms
 from kafkalab.analysis.applications.faults import RECOVERY_MS
-from kafkalab.analysis.applications.pace import LATE_MS_MIN, Clock, Standing
+from kafkalab.analysis.applications.pace import Clock, Standing
 from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic, Position, Unrest
 from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.trend import LagBounds
@@ -65,8 +64,6 @@ class Sampling:
         self._owners = {partition: member.member_id for member in sample.level.members for partition in member.assignment}
         self._assigned_topics = {topic for topic, _ in self._owners}
         self._moves: list[_Move] = []
-        self._reached_ms: dict[str, float] = {}
-        """For each owner, a time after which some record arrived that it has committed since the previous sample."""
 
     def apply(self) -> None:
         group = self._group
@@ -81,7 +78,6 @@ class Sampling:
             topic = group.topics[name]
             for partition, place in topic.places.items():
                 place.wait = pace.partitions[partition].wait
-                self._note_passing(place)
             if name in starting:
                 # The wait for a group's first commit includes its startup.
                 pace.rhythm.expire()
@@ -122,31 +118,10 @@ class Sampling:
             if self._owner(name, number) in committers:
                 # The commit came after the previous sample, when the log was at least that long.
                 place.left_min = max(0, old_end - place.next_offset)
-            self._follow_arrivals(topic, place, has_advanced=moves.get(number, 0) > 0)
             if moves.get(number, 0) < 0:
                 self._moves.append(_Move(place.position, -moves[number]))
         is_active = self._attend(name, {number for number, moved in moves.items() if moved > 0})
         return [self._standing(place, samples[number], is_active=is_active) for number, place in topic.places.items()]
-
-    def _follow_arrivals(self, topic: PolledTopic, place: Place, *, has_advanced: bool) -> None:
-        name, partition, offset = place.position
-        arrivals = topic.arrivals[partition]
-        if has_advanced:
-            owner = self._owner(name, partition)
-            self._reached_ms[owner] = max(self._reached_ms.get(owner, -math.inf), arrivals.take_commit(offset))
-        arrivals.add(self._now_ms, place.end)
-
-    def _note_passing(self, place: Place) -> None:
-        """Note whether a place's owner has gone on to newer records. A backlog of older ones explains a wait, but these do not."""
-        if place.wait is None or place.held_ms == self._now_ms:
-            place.passed_over_ms = None
-            place.is_passed_over_again = False
-            return
-        reached_ms = self._reached_ms.get(self._owner(place.position.topic, place.position.partition), -math.inf)
-        if place.passed_over_ms is not None:
-            place.is_passed_over_again |= reached_ms - place.passed_over_ms >= LATE_MS_MIN
-        elif reached_ms - max(place.since_ms, place.held_ms) >= LATE_MS_MIN:
-            place.passed_over_ms = self._now_ms
 
     def _owner(self, topic: str, partition: int) -> str:
         return self._owners.get((topic, partition), "")
@@ -158,12 +133,10 @@ class Sampling:
             clock = Clock.HELD
         else:
             clock = Clock.RUNNING
-        if clock is not Clock.RUNNING:
-            place.held_ms = self._now_ms
         topic, partition, offset = place.position
         backlog = waiting_records(self._group, place)
         left = LagBounds(min(place.left_min, backlog), place.offsets)
-        return Standing(topic, partition, offset, backlog, clock=clock, owner=self._owner(topic, partition), left=left)
+        return Standing(topic, partition, offset, backlog, clock=clock, owner=self._owner(topic, partition), left=left, end=place.end)
 
     def _place(self, topic: str, partition: int, sample: PartitionSample, old: Place | None) -> Place:
         readable = sample.readable

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections import defaultdict, deque
+from collections import deque
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
@@ -12,8 +12,6 @@ from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind, Waitin
 
 REPLACEMENTS_MIN: Final = 2
 """A single replacement of a group's members is an ordinary restart."""
-LOG_ENDS_MAX: Final = 32
-"""How many earlier ends of a log are kept. Beyond that, every other one is dropped."""
 
 
 class Position(NamedTuple):
@@ -53,12 +51,6 @@ class Place:
     """Since when an open transaction has hidden all of the records after ``position``."""
     left_min: int = 0
     """The lag that its owner's last commit is known to have left here."""
-    held_ms: float = -math.inf
-    """The last sample in which its wait did not count against the group."""
-    passed_over_ms: float | None = None
-    """When its owner was first seen to have committed, in another partition, records that are clearly newer than those that wait here."""
-    is_passed_over_again: bool = False
-    """Whether its owner has also committed records that arrived after that. One fetch cannot have returned both."""
     lookup: Lookup | None = None
     wait: Wait | None = None
 
@@ -78,29 +70,6 @@ class Place:
     @property
     def is_denied(self) -> bool:
         return self.lookup is not None and self.lookup.is_denied
-
-
-class _LogEnd(NamedTuple):
-    at_ms: float
-    offset: int
-
-
-class Arrivals:
-    """When a partition's uncommitted records arrived, as far as the samples show it. Their timestamps are up to the producer."""
-
-    def __init__(self) -> None:
-        self._ends: list[_LogEnd] = []
-
-    def add(self, at_ms: float, end: int) -> None:
-        self._ends = [*(earlier for earlier in self._ends if earlier.offset < end), _LogEnd(at_ms, end)]
-        if len(self._ends) > LOG_ENDS_MAX:
-            del self._ends[1:-1:2]
-
-    def take_commit(self, offset: int) -> float:
-        """Return a time after which the last record before a committed offset arrived, and forget the earlier records."""
-        passed = [end for end in self._ends if end.offset < offset]
-        del self._ends[: len(passed)]
-        return passed[-1].at_ms if passed else -math.inf
 
 
 @dataclass(slots=True)
@@ -125,7 +94,6 @@ class Attendance:
 class PolledTopic:
     topic_id: str
     places: dict[int, Place] = field(default_factory=dict)
-    arrivals: defaultdict[int, Arrivals] = field(default_factory=lambda: defaultdict(Arrivals))
     attendance: Attendance = field(default_factory=Attendance)
     status: GroupStatus = field(default_factory=GroupStatus)
     has_records: bool = False

@@ -7,11 +7,11 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.applications.consumers import CONNECT_COMMIT_MS
-from kafkalab.analysis.applications.pace import FIRST_PATIENCE_MS, LATE_MS_MIN, PATIENCE_FACTOR_MIN, PATIENCE_MS_MIN, TopicPace
+from kafkalab.analysis.applications.pace import LATE_MS_MIN, PATIENCE_FACTOR_MIN, PATIENCE_MS_MIN, TopicPace
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import REPLACEMENTS_MIN, Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.stoppages import SHUTDOWN_MS_MAX
-from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, Clues, judge_stall, main_suspect, urgency
+from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, MAY_TAKE_TURNS, Clues, judge_stall, main_suspect, urgency
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus, WaitingRecord
 
@@ -27,7 +27,6 @@ _UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these off
 _NEVER_COMMITTED: Final = translatable("It has never committed there. Its handler may be blocked, or it may not commit at all.")
 _MAY_BE_DEPLOYING: Final = translatable("Its members may be restarting one after another.")
 _MAY_BE_MISSED: Final = translatable("KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.")
-_MAY_TAKE_TURNS: Final = translatable("It has committed newer records of another partition, but it may work through them in turn.")
 _MAY_HAVE_HALTED: Final = translatable("Records have waited for a commit longer than usual. It may be busy, or may have stopped working.")
 _MAY_BE_BLOCKED: Final = translatable("An open transaction hides its next records. It is blocked if it uses read_committed.")
 _NO_COMMITS: Final = translatable("It has no committed offsets, so KafkaLab cannot tell whether it processes its records.")
@@ -171,19 +170,11 @@ class _TopicJudge:
 
     def _passed_over(self) -> GroupStatus | None:
         """Report a partition whose wait the pace keeps forgiving, because its member has a backlog in another one."""
-        patience_ms = max(FIRST_PATIENCE_MS, self._pace.rhythm.patience_ms, PATIENCE_FACTOR_MIN * self._group.commit_ms_min)
-        left_out = [place for place in self._waiting if self._now_ms - place.since_ms >= patience_ms and self._is_left_out(place)]
+        left_out = [place for place in self._waiting if place.wait is not None and place.wait.is_left_out]
         if not left_out:
             return None
-        doubt = _NEVER_COMMITTED if all(place.is_assumed for place in left_out) else _MAY_TAKE_TURNS
+        doubt = _NEVER_COMMITTED if all(place.is_assumed for place in left_out) else MAY_TAKE_TURNS
         return replace(self._at(left_out, "stuck", doubt), other_partitions=len(left_out) - 1)
-
-    def _is_left_out(self, place: Place) -> bool:
-        trend = self._pace.trend
-        if trend.growth is not None and trend.rising_since_ms is not None and trend.rising_since_ms < place.since_ms - self._group.step_ms:
-            # The group was too slow before. Each of its fetches then returns so many records that every partition is passed over once.
-            return place.is_passed_over_again
-        return place.passed_over_ms is not None
 
     def _has_proof(self, place: Place) -> bool:
         """Whether the next record is unusual, or was older at the first look than any commit interval explains."""
@@ -232,6 +223,7 @@ class _TopicJudge:
             topic=place.position.topic,
             partition=place.position.partition,
             record=place.record or WaitingRecord(place.next_offset),
+            is_only_suspect=len(places) == 1 and self._clues(place).is_adjacent,
             seen_since_ms=place.since_ms,
             began_earlier=place.is_first,
             is_restarting=sum(at_ms >= place.since_ms for at_ms in self._group.replaced_ms) >= REPLACEMENTS_MIN,

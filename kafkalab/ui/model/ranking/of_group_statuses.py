@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from kafkalab.analysis.applications.verdicts import NOT_PROOF
 from kafkalab.analysis.ranking import TROUBLE_RANKS, Rank, group_rank, ranked_groups
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind
@@ -61,7 +62,8 @@ def _status_entry(cluster: ClusterModel, group: Group, status: GroupStatus, rank
         return open_transaction_entry(cluster, group, partition, status.record.offset, status.since_ms)
     sign = problem_sign(status)
     oddity = "" if status.record is None else tr_message(status.record.oddity)
-    sentences = (oddity, *_evidence(status, known_until_ms(cluster)), tr_message(status.doubt))
+    caution = tr_message(NOT_PROOF) if oddity and not status.is_only_suspect else ""
+    sentences = (oddity, caution, *_evidence(status, known_until_ms(cluster)), tr_message(status.doubt))
     return Entry(
         key=(group.link, "status"),
         rank=rank,

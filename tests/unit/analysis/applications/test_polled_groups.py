@@ -8,8 +8,9 @@ from itertools import cycle
 
 import pytest
 
+from kafkalab.analysis.applications.arrivals import LOG_ENDS_MAX, Arrivals
 from kafkalab.analysis.applications.polled.sampling import GroupSample, PartitionSample, TopicSample
-from kafkalab.analysis.applications.polled.state import LOG_ENDS_MAX, Arrivals, Lookup, Position
+from kafkalab.analysis.applications.polled.state import Lookup, Position
 from kafkalab.analysis.applications.polled.watch import STALE_MS, GroupWatch
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
