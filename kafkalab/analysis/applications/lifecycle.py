@@ -38,7 +38,7 @@ CLOSE_REPORTED_MS: Final = 2_000
 """How much later than a connection's requests its closing may be reported."""
 UNRESOLVED_CONNECTIONS_MAX: Final = 4_096
 RECONNECT_MS_MAX: Final = 60_000
-"""The time within which a disconnected application instance is expected to reconnect or exit."""
+"""The time within which a disconnected application instance is expected to reconnect or exit, once its broker is running."""
 
 
 class KnownApplications:
@@ -102,10 +102,15 @@ class KnownApplications:
         if is_open and is_unresolved(instance.id):
             entry(self._unresolved, connection, lambda: instance, UNRESOLVED_CONNECTIONS_MAX)
 
-    def settle(self, is_alive: Callable[[int], bool], now_ms: float) -> None:
-        """End the instances whose process has gone, and drop the applications that turned out to be connections of another one."""
+    def settle(self, is_alive: Callable[[int], bool], down: Collection[int], now_ms: float) -> None:
+        """End the instances whose process has gone, and drop the applications that turned out to be connections of another one.
+
+        :param down: the nodes that are not running.
+        """
         for application in self.by_name.values():
             for instance in application.instances:
+                if instance.ended_ms is None and not instance.connections and instance.last_node_id in down:
+                    instance.cut_off_ms = now_ms
                 _check_ended(instance, is_alive, now_ms)
         for application in list(self.by_name.values()):
             latest = application.latest
@@ -258,7 +263,7 @@ def _check_ended(instance: Instance, is_alive: Callable[[int], bool], now_ms: fl
         else:
             end(instance, has_exited=False)
         return
-    is_overdue = now_ms - instance.last_ms > RECONNECT_MS_MAX
+    is_overdue = now_ms - max(instance.last_ms, instance.cut_off_ms) > RECONNECT_MS_MAX
     if instance.connections or instance.has_exited or (not instance.is_alive and is_overdue):
         return
     has_exited = instance.pid is not None and not is_alive(instance.pid)

@@ -196,7 +196,7 @@ class ApplicationTracker:
     def settle(self, now_ms: float) -> None:
         """Update the application summaries at the end of each analysis pass. The last summary is kept after an application exits."""
         self.reports.settle(now_ms)
-        self._known.settle(cache(is_process_alive), now_ms)
+        self._known.settle(cache(is_process_alive), self.faults.down, now_ms)
         self.exceptions.settle(now_ms)
         self._summaries.keep_only(self.by_name.keys())
         self.deliveries.keep_only(self.by_name.keys())
@@ -302,6 +302,7 @@ def _disconnect(client: TrackedClient, sample: Sample) -> None:
             session.disconnect(sample.connection, sample.at_ms)
         else:
             session.connections.discard(sample.connection)
+    instance.last_node_id = sample.row.connection.node_id
     instance.has_disconnected = is_by_client and not instance.connections
     if instance.has_disconnected:
         end(instance, has_exited=instance.has_exited)

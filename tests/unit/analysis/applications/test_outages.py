@@ -6,7 +6,8 @@ from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.ring import Delivery
+from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
+from tests.unit.analysis.applications.world import WHO
 from tests.unit.analysis.requests.rows import row_of
 
 
@@ -84,3 +85,22 @@ def test_the_exit_of_a_producer_mentions_its_outage(world, snapshot):
     world.exit(0)
     world.run(1)
     assert str.__str__(world.summary.status_reason) == snapshot
+
+
+def lose_connection(world):
+    """Close the connection as the death of its broker does."""
+    closing = row_of((ApiKey.METADATA, 4, {"topics": []}), delivery=Delivery.LOST)
+    closing.api_key = CLOSED
+    closing.origin = closing.origin._replace(cause=ClosingCause.BROKER)
+    world.event(ev.NodeKilled, node_id=1, cause="")
+    world.send(closing)
+
+
+def test_a_producer_without_a_known_process_has_not_exited_while_its_broker_is_dead(world, monkeypatch):
+    monkeypatch.setitem(WHO, "instance", "10.0.0.5")
+    look_up_topic(world)
+    world.run(5, world.produce)
+    lose_connection(world)
+    assert world.run(200) == ["waiting"]
+    world.event(ev.NodeResumed, node_id=1, cause="")
+    assert world.run(100)[-1] == "exited"
