@@ -86,6 +86,7 @@ class ConnectionInfo:
         "listener_name",
         "principal",
         "refused_client_id",
+        "refused_version",
         "relayed_addresses",
         "sasl_mechanism",
         "security_protocol",
@@ -118,6 +119,8 @@ class ConnectionInfo:
         """Whether responses may contain file regions, which are sent with zero-copy transfer."""
         self.refused_client_id = ""
         """The client id from a request that was rejected because its API or version is not supported."""
+        self.refused_version: tuple[int, int] | None = None
+        """The API key and version of a request that was rejected because of its version."""
         self.software_name = ""
         self.software_version = ""
         self.is_built_in = False

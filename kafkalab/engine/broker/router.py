@@ -97,6 +97,7 @@ class Router:
         lowest = spec.oldest_version if is_forwarded else spec.min_version
         if not lowest <= version <= spec.max_version and header.api_key != ApiKey.API_VERSIONS:
             connection.refused_client_id = header.client_id
+            connection.refused_version = (header.api_key, version)
             served = f"use a version from {spec.min_version} to {spec.max_version}{_as(release)}"
             channel.close("unsupported_version", f"{spec.name} version {version} is not supported; {served}")
             return None

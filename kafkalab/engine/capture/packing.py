@@ -56,6 +56,7 @@ class CapturedConnection(NamedTuple):
     traits: tuple[Trait, ...] = ()
     aliases: tuple[str, ...] = ()
     is_built_in: bool = False
+    refused_version: tuple[int, int] | None = None  # the API key and version of a request that has no row, because it cannot be decoded
 
 
 class Rare(NamedTuple):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -323,25 +322,23 @@ class RemovedVersion(ClientDiagnosis):
     title = translatable("API version removed in Kafka 4")
     advice = translatable("Upgrade the client library. Kafka 4 only supports clients that use the Kafka 2.1 protocol or later.")
     apis = (CLOSED,)
-    _REFUSAL: Final = re.compile(r"(\w+) version (\d+) is not supported")
-    """Matches the router's error message for an unsupported API version. The check relies on this message because such a request cannot be
-    decoded and is not captured.
-    """
-    _LOWEST: Final = {spec.name: spec.min_version for spec in API_SPECS.values()}
 
     def on_request(self, seen: Seen) -> None:
-        match = self._REFUSAL.match(seen.row.detail)
-        if match is None or int(match[2]) >= (lowest := self._LOWEST.get(match[1], 0)):
+        if (refused := seen.row.connection.refused_version) is None:
+            return
+        api_key, version = refused
+        spec = API_SPECS.get(api_key)
+        if spec is None or not 0 <= version < spec.min_version:
             return
         text = translatable("{client} sent {api} version {version} and was disconnected. Since Kafka 4.0, the minimum version is {lowest}.")
-        text = text.format(client=seen.client, api=match[1], version=int(match[2]), lowest=lowest)
+        text = text.format(client=seen.client, api=spec.name, version=version, lowest=spec.min_version)
         advice = setting = None
         if self.cluster.library(seen.client) in (*BASED_ON_LIBRDKAFKA, KAFKA_PYTHON, SARAMA):
             advice = translatable(
                 "Make sure that {setting} does not pin the client to an old Kafka version, or upgrade the client library."
             )
             setting = "api.version"
-        self.report(seen.client, text, subject=match[1], proof=[seen.id], advice=advice, setting=setting)
+        self.report(seen.client, text, subject=spec.name, proof=[seen.id], advice=advice, setting=setting)
 
 
 class ThrottledClient(ClientDiagnosis):

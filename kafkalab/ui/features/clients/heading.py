@@ -84,7 +84,7 @@ def _status_facts(application: Application, status: ShownStatus, now_ms: float) 
         exit_status = run.exit_status
     if exit_status is None:
         return (status_words(application, status, now_ms),)
-    if status.sign is STATUS_SIGNS["exited"] or status.sign.word == tr("exit status {status}").format(status=exit_status):
+    if status.sign is STATUS_SIGNS["exited"] or status.is_bare_exit:
         return f"{status.sign.glyph} {exit_words(exit_status)}", format_ago(now_ms - application.seen_ms)
     return status_words(application, status, now_ms), exit_words(exit_status)
 

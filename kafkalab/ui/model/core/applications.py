@@ -84,6 +84,8 @@ class ShownStatus(NamedTuple):
 
     sign: Sign
     reason: str = ""  # translated
+    is_bare_exit: bool = False
+    """Whether the sign's word is the exit status."""
 
     @property
     def is_certain(self) -> bool:

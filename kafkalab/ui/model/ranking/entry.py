@@ -60,6 +60,8 @@ class Entry:
     findings: tuple[Finding, ...] = ()
     is_status: bool = False
     """Whether it is the reason for an application's status."""
+    is_bare_exit: bool = False
+    """Whether its label is the application's exit status, because nothing shows that it crashed."""
     events: float = 0
     """Set if the entry is about past events, and so never ends by itself. It can then be dismissed until this value changes."""
     evidence: Evidence | None = None

@@ -80,16 +80,21 @@ def _entry(cluster: ClusterModel, problem: Problem) -> Entry:
         related=tuple(texts[1:]),
         findings=problem.findings,
         is_status=problem.state is not None,
+        is_bare_exit=_is_bare_exit(problem),
         events=events,
     )
     evidence = evidence_of(problem, application)
     return entry if evidence is None else with_evidence(cluster, entry, problem, evidence)
 
 
+def _is_bare_exit(problem: Problem) -> bool:
+    """A test runner also exits with an error status, so only a finding shows that it crashed."""
+    return problem.state == "crashed" and not any(finding.is_warning or finding.exception for finding in problem.findings)
+
+
 def _state_label(application: Application, problem: Problem) -> str:
     if problem.state == "crashed" and application.summary is not None:
-        # A test runner also exits with an error status, so only a finding shows that it crashed.
-        if not any(finding.is_warning or finding.exception for finding in problem.findings):
+        if _is_bare_exit(problem):
             return tr("exit status {status}").format(status=last_exit_status(application.summary))
         return tr("crashed", "application")
     if problem.state == "unproven" and not application.lag:

@@ -106,7 +106,9 @@ class RankedList:
         """Return an application's status in the words and color of the entry about that status, if there is one."""
         status = application.shown_status(is_hidden=self.is_hidden)
         entry = next((entry for entry in self.entries if entry.is_status and application.link in entry.marked), None)
-        return status if entry is None else status._replace(sign=Sign(entry.sign.glyph, entry.label, entry.sign.tone))
+        if entry is None:
+            return status
+        return status._replace(sign=Sign(entry.sign.glyph, entry.label, entry.sign.tone), is_bare_exit=entry.is_bare_exit)
 
     def report(self, source: str, entries: Sequence[Entry]) -> None:
         """Replace the entries of a feature whose data is not in the model."""

@@ -8,7 +8,7 @@ from kafkalab.analysis.remembered import RememberedApplication
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, RunKey, RunStateChanged
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.core.applications import NOT_CONNECTED, NOT_STARTED
+from kafkalab.ui.model.core.applications import NOT_CONNECTED, NOT_STARTED, ShownStatus
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.rewind.history import OUTPUT_SHARE, ModelHistory, Replay
@@ -42,7 +42,7 @@ def test_a_run_that_has_not_connected_is_listed_under_its_name(model):
 def test_a_command_that_cannot_start_says_why(model):
     change = apply(model, levels=run(state="exited", failure="pyton was not found."))
     assert Part.STATUSES in change
-    assert model.applications["flights"].shown_status() == (NOT_STARTED, "pyton was not found.")
+    assert model.applications["flights"].shown_status() == ShownStatus(NOT_STARTED, "pyton was not found.")
 
 
 def test_a_summary_takes_over_the_run(model):
