@@ -152,6 +152,8 @@ def _print_summary(cluster: RemoteCluster, run_id: str, *, started_ms: float | N
         _say(f"no summary: {e}")
         return
     findings = [finding for summary in own for finding in summary.findings]
+    if started_ms is not None:
+        findings = [finding for finding in findings if finding.last_ms >= started_ms or not finding.is_resolved]
     lines = for_terminal([*application_lines(own, findings), *repeat_lines(repeated, own)])
     if started_ms is not None and not has_connected(own):
         _say("\n".join([why_none_connected(applications, started_ms), *lines]))

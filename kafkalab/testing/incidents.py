@@ -123,7 +123,7 @@ def _stack_line(sample: StackSample) -> str:
 
 def _exception_lines(exception: ExceptionSummary) -> list[str]:
     latest = exception.latest
-    message = abridged(" ".join(latest.message.split()).removesuffix("."), MESSAGE_LENGTH_MAX)
+    message = latest.shortened(" ".join(latest.message.split()).removesuffix("."), MESSAGE_LENGTH_MAX)
     line = f"{latest.short_type}: {message}" if message else latest.short_type
     if latest.location is not None:
         line += f", at {latest.location}"

@@ -275,10 +275,6 @@
       <translation>KafkaLab은 멤버를 가끔만 조회하므로, 참여 직후 비정상 종료하는 멤버는 놓칠 수 있습니다.</translation>
     </message>
     <message>
-      <source>It has committed newer records of another partition, but it may work through them in turn.</source>
-      <translation>다른 파티션에서는 더 새로운 레코드를 커밋했지만, 파티션을 차례로 처리하는 중일 수 있습니다.</translation>
-    </message>
-    <message>
       <source>Records have waited for a commit longer than usual. It may be busy, or may have stopped working.</source>
       <translation>레코드가 평소보다 오래 커밋을 기다리고 있습니다. 바쁜 상태이거나 작업을 멈췄을 수 있습니다.</translation>
     </message>
@@ -550,6 +546,14 @@
     <message>
       <source>Fewer records wait than it usually commits at once, so it may be collecting a batch.</source>
       <translation>대기 중인 레코드가 평소 한 번에 커밋하는 양보다 적으므로 배치를 모으는 중일 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>It has committed newer records of another partition, but it may work through them in turn.</source>
+      <translation>다른 파티션에서는 더 새로운 레코드를 커밋했지만, 파티션을 차례로 처리하는 중일 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>That alone does not make it the cause.</source>
+      <translation>그것만으로 원인이라고 할 수는 없습니다.</translation>
     </message>
     <message>
       <source>It may have finished its work, or may come back for these records.</source>
@@ -1308,13 +1312,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/analysis/findings/culprits.py</name>
-    <message>
-      <source>That alone does not make it the cause.</source>
-      <translation>그것만으로 원인이라고 할 수는 없습니다.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/analysis/findings/diagnoses/breakpoints.py</name>
     <message>
       <source>Wait at breakpoints</source>
@@ -1858,8 +1855,8 @@
       <translation>poll 간격 초과</translation>
     </message>
     <message>
-      <source>Increase {setting}, or do less work between polls. Records whose offsets were not committed will be consumed again.</source>
-      <translation>{setting} 값을 늘리거나 poll 사이의 작업을 줄이세요. 커밋하지 않은 레코드는 다시 읽게 됩니다.</translation>
+      <source>Increase {setting}, or do less work between polls. If the handler never returns, give its calls a timeout instead. Records whose offsets were not committed will be consumed again.</source>
+      <translation>{setting} 값을 늘리거나 poll 사이의 작업을 줄이세요. 핸들러가 끝나지 않는다면 대신 그 안의 호출에 타임아웃을 설정하세요. 커밋하지 않은 레코드는 다시 읽게 됩니다.</translation>
     </message>
     <message>
       <source>{client} stopped sending heartbeats and was removed from group {group}, probably because it did not poll within {setting} ({limit}).</source>

@@ -571,10 +571,6 @@
       <source>group {group}</source>
       <translation>그룹 {group}</translation>
     </message>
-    <message>
-      <source>exit status {status}</source>
-      <translation>종료 코드 {status}</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/clients/instances.py</name>

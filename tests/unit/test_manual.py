@@ -244,7 +244,8 @@ def test_modules_that_are_named_exist() -> None:
     subsystems, _, recipes = PROJECT_PAGES["INTERNALS.md"].partition("\n## Recipes\n")
     named = set(re.findall(r"`([a-z_/]+\.py)`", PAGES["architecture.md"] + subsystems))
     assert named
-    assert [name for name in named if not (ROOT / name if name.startswith("tests/") else ROOT / "kafkalab" / name).exists()] == []
+    paths = [ROOT / name if name.startswith("tests/") else ROOT / "kafkalab" / name for name in named]
+    assert [path for path in paths if not path.exists()] == []
     # The recipes also name tests and generators, some of them without their directory.
     paths = "\n".join(path.as_posix() for top in ("kafkalab", "packaging", "tests") for path in (ROOT / top).rglob("*.py"))
     assert [name for name in re.findall(r"`([a-z_/]+\.py)`", recipes) if f"/{name}" not in paths] == []

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Iterator, Set
+from collections.abc import Container, Iterator, Set
 from itertools import islice
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.applications.odd_records import Inspection, find_odd_record
+from kafkalab.analysis.applications.odd_records import Inspection, Outline, find_odd_record
 from kafkalab.analysis.applications.requests import Sample
 from kafkalab.analysis.requests.partitions import PartitionFacts, partitions_of
 from kafkalab.analysis.requests.row import Row
@@ -86,14 +86,23 @@ class Deliveries:
             if not self._kept[name]:
                 del self._kept[name], self._sizes[name]
 
-    def inspect(self, application: str, topic: str, partition: int, offset: int, *, checks_later_fields: bool = False) -> Inspection:
+    def inspect(
+        self,
+        application: str,
+        topic: str,
+        partition: int,
+        offset: int,
+        *,
+        checks_later_fields: bool = False,
+        handled: Container[Outline] = (),
+    ) -> Inspection:
         """Compare the record at an offset with the neighboring records that the application received."""
         inspection = Inspection()
         for delivery, part, _ in self._sources(application, topic, partition, range(offset, offset + 1)):
             header = next(batch.header for batch in part.batches if offset < batch.header.next_offset)
             inspection = Inspection(codec=Codec(header.codec), requests=(delivery.row.id,), delivered_ms=delivery.at_ms)
         kept = self.records(application, topic, partition, range(offset - RECORDS_BEFORE, offset + RECORDS_AFTER))
-        return inspection._replace(odd=find_odd_record(kept.records, offset, checks_later_fields=checks_later_fields))
+        return inspection._replace(odd=find_odd_record(kept.records, offset, checks_later_fields=checks_later_fields, handled=handled))
 
     def records(self, application: str, topic: str, partition: int, offsets: range) -> KeptRecords:
         """Return the records in a range that the application has received, as far as they were captured."""

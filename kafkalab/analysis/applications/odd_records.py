@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.schema_ids import schema_header
@@ -53,6 +53,17 @@ class _Shape(NamedTuple):
     """The type of each field of a JSON object."""
 
 
+class Outline(NamedTuple):
+    """All that the checks compare. A handler that copes with one record is assumed to cope with every record of the same outline."""
+
+    format: str
+    fields: frozenset[tuple[str, str]]
+    schema_prefix: bytes
+    has_key: bool
+    header_names: frozenset[str]
+    size_class: int
+
+
 class Inspection(NamedTuple):
     """The result of inspecting the records at an offset: any unusual record, the compression codec, and the related Fetch requests."""
 
@@ -63,13 +74,29 @@ class Inspection(NamedTuple):
     """When the record was sent to the application, if that fetch was kept."""
 
 
-def find_odd_record(records: Sequence[Record], offset: int, *, checks_later_fields: bool = False) -> OddRecord | None:
+def outline_of(record: Record) -> Outline:
+    shape = _shape(record)
+    value = record.value or b""
+    return Outline(
+        format=shape.format,
+        fields=frozenset((shape.fields or {}).items()),
+        schema_prefix=value[:_SCHEMA_PREFIX_BYTES] if shape.format == "schema" else b"",
+        has_key=record.key is not None,
+        header_names=frozenset(name for name, _ in record.headers),
+        size_class=len(value) // LARGE_BYTES_MIN,
+    )
+
+
+def find_odd_record(
+    records: Sequence[Record], offset: int, *, checks_later_fields: bool = False, handled: Container[Outline] = ()
+) -> OddRecord | None:
     """Return the first record at or after ``offset`` that looks unusual compared with the surrounding records, or None.
 
     All checks are applied to the record at ``offset``. Later records are less likely to have caused the consumer's failure, so only their
     format is checked.
 
     :param checks_later_fields: also compare the fields of each later record with those of the records before it.
+    :param handled: the outlines of records that the consumer has got past. These are not unusual to it.
     """
     shapes = [_shape(record) for record in records]
     if len(shapes) <= PEERS_MIN:
@@ -84,7 +111,7 @@ def find_odd_record(records: Sequence[Record], offset: int, *, checks_later_fiel
             description = next(_detail_differences(shape, [other for other in shapes if other is not shape]), "")
         elif not description and checks_later_fields and index >= FIELD_PEERS:
             description = next(_field_differences(shape, [peer.fields or {} for peer in shapes[index - FIELD_PEERS : index]]), "")
-        if description:
+        if description and outline_of(shape.record) not in handled:
             return OddRecord(shape.record.offset, description)
     return None
 

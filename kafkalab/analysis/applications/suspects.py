@@ -11,11 +11,14 @@ from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.analysis.applications.deliveries import Deliveries
-from kafkalab.analysis.applications.odd_records import Inspection
-from kafkalab.analysis.applications.state import Progress, Reading, Suspect, entry
+from kafkalab.analysis.applications.evidence.position import handled_offsets
+from kafkalab.analysis.applications.odd_records import Inspection, Outline, outline_of
+from kafkalab.analysis.applications.state import Instance, Progress, Reading, Suspect, entry
 from kafkalab.analysis.applications.verdicts import Clues, main_suspect
 
 PARTITIONS_INSPECTED_MAX: Final = 16
+HANDLED_RECORDS_MAX: Final = 200
+"""How many earlier records of each partition show what the consumer copes with."""
 INSPECTIONS_MAX: Final = 2_000
 
 
@@ -36,7 +39,12 @@ class Suspects:
         name = progress.client.instance.application.name
 
         def inspect() -> Inspection:
-            return self._deliveries.inspect(name, reading.topic, progress.partition, offset, checks_later_fields=self._checks_later_fields)
+            place = (name, reading.topic, progress.partition, offset)
+            inspection = self._deliveries.inspect(*place, checks_later_fields=self._checks_later_fields)
+            if inspection.odd is None:
+                return inspection
+            handled = self._handled_outlines(reading, progress.client.instance)
+            return self._deliveries.inspect(*place, checks_later_fields=self._checks_later_fields, handled=handled)
 
         key = (name, reading.topic_id, progress.partition, offset)
         return Suspect(progress, entry(self._inspections, key, inspect, INSPECTIONS_MAX))
@@ -58,6 +66,15 @@ class Suspects:
             return None
         suspect = self.at(reading, progress, progress.committed - 1)
         return suspect if suspect.is_committed else None
+
+    def _handled_outlines(self, reading: Reading, instance: Instance) -> set[Outline]:
+        own = [progress for progress in reading.partitions.values() if progress.client.instance is instance]
+        outlines: set[Outline] = set()
+        for progress in own[:PARTITIONS_INSPECTED_MAX]:
+            offsets = handled_offsets(progress)[-HANDLED_RECORDS_MAX:]
+            kept = self._deliveries.records(instance.application.name, reading.topic, progress.partition, offsets)
+            outlines.update(map(outline_of, kept.records))
+        return outlines
 
 
 def _clues(suspect: Suspect) -> Clues:

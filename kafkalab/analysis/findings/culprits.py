@@ -11,9 +11,10 @@ from typing import NamedTuple
 
 from kafkalab.analysis.applications.evidence.position import commits_each_record, open_records, uses_java, was_last_commit_single
 from kafkalab.analysis.applications.evidence.relevance import stack_of
-from kafkalab.analysis.applications.links import includes
+from kafkalab.analysis.applications.links import OpenRecords, includes
 from kafkalab.analysis.applications.state import Instance, Reading, Suspect
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.analysis.applications.verdicts import NOT_PROOF
+from kafkalab.engine.common.texts import joined
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition
 from kafkalab.engine.telemetry.identity import part_name
@@ -51,19 +52,22 @@ def culprit_of(reading: Reading, suspect: Suspect, exception: ExceptionSummary |
         return Culprit(only, is_unusual=only == odd)
     if odd is not None and includes(records.likely, odd):
         is_confirmed = exception is not None and exception.matching == (odd,)
-        if is_confirmed or (exception is None and stack is None and _is_in_reach(suspect)):
+        if is_confirmed or (exception is None and stack is None and _is_in_reach(suspect, records)):
             return Culprit(odd, is_unusual=True)
     candidates = [offsets for offsets in records.possible if offsets.topic == reading.topic]
     return Culprit(candidates=tuple(sorted(candidates, key=lambda offsets: offsets.partition != progress.partition)))
 
 
-def _is_in_reach(suspect: Suspect) -> bool:
+def _is_in_reach(suspect: Suspect, records: OpenRecords) -> bool:
     """Whether the offsets alone make the unusual record likely. Such records often end a consumer, but seldom block one."""
     progress = suspect.progress
     is_blocked = progress.client.instance.is_alive and (progress.session is None or progress.session.is_active)
     if is_blocked and not progress.is_retrying:
+        if suspect.is_committed:
+            # It was probably handled, unless the library commits what it hands over, and no other partition has an open record.
+            return suspect.is_adjacent and len(records.likely) == 1 and not commits_each_record(progress)
         # Java's poll() ends a batch right before a record that it cannot deserialize.
-        return suspect.is_adjacent and (suspect.is_committed or was_last_commit_single(progress) or uses_java(progress))
+        return suspect.is_adjacent and (was_last_commit_single(progress) or uses_java(progress))
     return suspect.is_adjacent or not commits_each_record(progress)
 
 
@@ -74,7 +78,7 @@ def unusual_sentence(suspect: Suspect, culprit: Culprit) -> str:
         return suspect.description
     candidates = (offsets for offsets in culprit.candidates if offsets.partition == suspect.progress.partition)
     if any(offsets.start_offset <= odd.offset < offsets.end_offset for offsets in candidates):
-        return joined((odd.description, translatable("That alone does not make it the cause.")), " ")
+        return joined((odd.description, NOT_PROOF), " ")
     return ""
 
 

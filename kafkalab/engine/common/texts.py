@@ -67,11 +67,15 @@ def edited(text: str, edit: Callable[[str], str]) -> str:
 
 
 def abridged(text: str, length_max: int) -> str:
-    """Cut the middle out of a long text. An error message often ends with its reason. Don't use it for text that is masked later."""
+    """Cut the middle out of a long text. An error message often ends with its reason.
+
+    The end starts with a whole word, because masking would not recognize the rest of a secret value.
+    """
     if len(text) <= length_max:
         return text
-    kept = length_max - 1
-    return f"{text[: kept - kept // 2]}…{text[len(text) - kept // 2 :]}"
+    longest_end = text[len(text) - (length_max - 1) // 2 :]
+    _, space, end = longest_end.partition(" ")
+    return f"{text[: length_max - 1 - len(space + end)]}…{space}{end}"
 
 
 def one_line(text: str) -> str:

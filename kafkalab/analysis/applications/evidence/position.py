@@ -33,14 +33,14 @@ def open_records(instance: Instance, failed_ms: float | None) -> OpenRecords:
     inputs = [(partition, progress) for partition, progress in partitions_read_by(instance) if progress.usage.role is not Role.OWN_STATE]
     commits = [commit for _, progress in inputs if (commit := _last_commit(progress)) is not None]
     latest_commit_ms = max((commit.at_ms for commit in commits), default=-math.inf)
-    fetches = [fetch for _, progress in inputs for fetch in progress.trail.fetches]
+    fetches = [fetch for _, progress in inputs for fetch in progress.trail.fetches if fetch.at_ms <= _left_ms(progress)]
     possible = []
     likely = []
     for partition, progress in sorted(inputs, key=lambda each: _received_ms(each[1]), reverse=True):
         if progress.received is None or progress.resume_offset is None:
             continue
         # kafka-go can commit records of a response that is still being sent.
-        end = max(progress.received.records_end, progress.resume_offset if progress.has_advanced else 0)
+        end = max(_end_before_leaving(progress, progress.received.records_end), progress.resume_offset if progress.has_advanced else 0)
         start = progress.resume_offset
         likely_start = start
         if progress.has_advanced and not _has_moved_on(progress, latest_commit_ms, fetches, failed_ms):
@@ -53,6 +53,13 @@ def open_records(instance: Instance, failed_ms: float | None) -> OpenRecords:
             possible.append(OffsetRange(*partition, start, end))
             likely.append(OffsetRange(*partition, likely_start, end))
     return OpenRecords(tuple(possible), tuple(likely))
+
+
+def handled_offsets(progress: Progress) -> range:
+    """Return the offsets that a partition's current reader has received and then got past."""
+    if progress.received is None or progress.committed is None or not progress.has_advanced:
+        return range(0)
+    return range(progress.received.start.offset, _start_of_last_commit(progress, progress.committed))
 
 
 def commits_each_record(progress: Progress) -> bool:
@@ -71,6 +78,17 @@ def was_last_commit_single(progress: Progress) -> bool:
 def uses_java(progress: Progress) -> bool:
     connection = progress.client.connection
     return connection is not None and connection.software_name == _JAVA
+
+
+def _left_ms(progress: Progress) -> float:
+    session = progress.session
+    return session.ended_ms if session is not None and session.has_left else math.inf
+
+
+def _end_before_leaving(progress: Progress, records_end: int) -> int:
+    """librdkafka keeps fetching while it is being closed. The handler never gets those records."""
+    late = (fetch.offset for fetch in progress.trail.fetches if fetch.at_ms > _left_ms(progress))
+    return min(late, default=records_end)
 
 
 def _received_ms(progress: Progress) -> float:

@@ -59,6 +59,8 @@ def _may_be_cause(application: Application, seen: SeenException, verdict: Verdic
         return False
     if not _is_last(application, seen) and _is_behind_handler(seen):
         return False
+    if _is_background(seen) and any(_is_newcomer(other, seen) for other in application.exceptions.values()):
+        return False
     was_halted = _was_halted_until_exit(application, seen)
     if instance.exit_status in ENDED_FROM_OUTSIDE and not was_halted:
         return False
@@ -124,6 +126,16 @@ def _has_gone_on(application: Application, seen: SeenException) -> bool:
     if record is None:
         return _has_recurred_during_work(seen)
     return committed_offset(application, record) > record.offset + 1
+
+
+def _is_background(seen: SeenException) -> bool:
+    return seen.link.record is None and _has_recurred_during_work(seen)
+
+
+def _is_newcomer(other: SeenException, seen: SeenException) -> bool:
+    """Whether the same instance printed another exception, which it had not lived with, when its work ended."""
+    is_at_end = other.summary.last_ms >= seen.instance.advanced_ms - AUTO_COMMIT_MS
+    return other.instance is seen.instance and is_at_end and not _has_recurred_during_work(other)
 
 
 def _has_recurred_during_work(seen: SeenException) -> bool:

@@ -98,10 +98,7 @@ def _subject(exception: ExceptionSummary, application: Application) -> str:
 def _sentence(client: Client, exception: ExceptionSummary) -> str:
     latest = exception.latest
     # A recording without contents leaves out what the placeholder named key holds.
-    message = " ".join(latest.message.split()).removesuffix(".")
-    # Masking would not recognize a secret after a cut in the middle.
-    if len(message) > HEADLINE_LENGTH_MAX:
-        message = f"{message[:HEADLINE_LENGTH_MAX]}…"
+    message = latest.shortened(" ".join(latest.message.split()).removesuffix("."), HEADLINE_LENGTH_MAX)
     what = translatable("{type}: {key}").format(type=latest.short_type, key=message) if message else latest.short_type
     if latest.location is not None:
         what = translatable("{exception} at {place}").format(exception=what, place=code_place(latest.location))

@@ -95,7 +95,8 @@ class MaxPollInterval(_Removal):
     lesson = "rebalance"
     title = translatable("Poll interval exceeded")
     advice = translatable(
-        "Increase {setting}, or do less work between polls. Records whose offsets were not committed will be consumed again."
+        "Increase {setting}, or do less work between polls. If the handler never returns, give its calls a timeout instead. "
+        "Records whose offsets were not committed will be consumed again."
     )
     setting = "max.poll.interval.ms"
     apis = (ApiKey.LEAVE_GROUP, *EPOCH_HEARTBEATS, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT, CLOSED)

@@ -13,9 +13,8 @@ Evidence = ExceptionSummary | StackSample
 
 
 def short_headline(exception: PrintedException) -> str:
-    """Return an exception's type, and the start of its message. Masking would not recognize a secret after a cut in the middle."""
-    headline = exception.headline
-    return headline if len(headline) <= HEADLINE_MAX else headline[: HEADLINE_MAX - 1] + "…"
+    """Return an exception's type, and the start and end of its message."""
+    return exception.shortened(exception.headline, HEADLINE_MAX)
 
 
 def offsets_words(offsets: OffsetRange) -> str:

@@ -1,10 +1,13 @@
 """Tests that the position of a halted handler outranks the looks of a record."""
 
 import json
+from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
+from kafkalab.cli.run import _print_summary
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
 from kafkalab.testing.incidents import earlier_exception_lines
@@ -14,6 +17,7 @@ from tests.unit.analysis.applications.evidence.test_exceptions import CHF, LINE,
 from tests.unit.analysis.applications.world import BAD, GOOD, Log
 
 NO_EMAIL = PrintedException("KeyError", "'email'", "python", LINE)
+INTERRUPTION = StackSample(LINE, is_interruption=True)
 WITH_EMAIL = json.dumps({"amount": 1, "email": "a@example.com"}).encode()
 
 
@@ -116,20 +120,20 @@ def test_a_partition_that_was_committed_earlier_is_finished(world):
 
 
 @pytest.mark.parametrize(
-    ("value", "kind", "message", "fits"),
+    ("value", "kind", "message", "offsets"),
     [
-        (b"{oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", False),
-        (b"oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", True),
-        (None, "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", False),
-        (None, "JsonParseException", "Unexpected character ('<' (code 60)): expected a value or token 'null'", False),
-        (None, "panic", "unexpected end of JSON input", True),
-        (b"{oops", "panic", "invalid character '<' looking for beginning of value", False),
-        (b"{oops", "panic", "invalid character 'o' looking for beginning of object key string", True),
+        (b"{oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", set()),
+        (b"oops", "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", {21}),
+        (None, "json.decoder.JSONDecodeError", "Expecting value: line 1 column 1 (char 0)", set()),
+        (None, "JsonParseException", "Unexpected character ('<' (code 60)): expected a value or token 'null'", set()),
+        (None, "panic", "unexpected end of JSON input", {21}),
+        (b"{oops", "panic", "invalid character '<' looking for beginning of value", set()),
+        (b"{oops", "panic", "invalid character 'o' looking for beginning of object key string", {21}),
     ],
 )
-def test_a_record_must_fit_what_the_parser_says(working, program, value, kind, message, fits):
+def test_a_record_must_fit_what_the_parser_says(working, program, value, kind, message, offsets):
     crash(program, [GOOD, value, GOOD], [], PrintedException(kind, message, "python", LINE, text=message))
-    assert named(working) == ({21} if fits else set())
+    assert named(working) == offsets
 
 
 @pytest.mark.parametrize(("began_before_s", "is_cause"), [(12, False), (0, True)])
@@ -168,13 +172,12 @@ def test_an_exception_of_a_process_whose_exit_status_is_unknown(working, is_logg
     assert working.summary.exceptions[0].may_be_cause != is_logged
 
 
-@pytest.mark.parametrize("is_stalled", [True, False])
-def test_the_traceback_of_ctrl_c_locates_a_hang(working, program, is_stalled):
-    sample = StackSample(LINE, is_interruption=True)
-    working.run(40, working.receive if is_stalled else working.process)
-    working.event(StackSampled, node_id=-1, pid=4321, sample=sample)
+@pytest.mark.parametrize(("step", "stack"), [("receive", INTERRUPTION), ("process", None)])
+def test_the_traceback_of_ctrl_c_locates_a_hang(working, program, step, stack):
+    working.run(40, getattr(working, step))
+    working.event(StackSampled, node_id=-1, pid=4321, sample=INTERRUPTION)
     program.end(130)
-    assert working.summary.stack == (sample if is_stalled else None)
+    assert working.summary.stack == stack
 
 
 @pytest.mark.parametrize(
@@ -211,3 +214,64 @@ def test_a_shortened_message_does_not_separate_a_password_from_its_name(working,
     finding = working.findings["exception"]
     assert "made-up" not in KnownSecrets().mask(finding.text)
     assert "made-up" not in KnownSecrets().mask(short_headline(finding.exception.latest))
+
+
+def test_a_shortened_message_keeps_its_reason(working, program):
+    crash(program, [GOOD], [], REFUSED._replace(message=f"{'because of ' * 60}a full disk"))
+    finding = working.findings["exception"]
+    assert "a full disk" in finding.text
+    assert short_headline(finding.exception.latest).endswith("a full disk")
+
+
+def test_a_shortened_message_does_not_keep_only_the_end_of_a_secret_value(working, program):
+    secret = f"{'y' * 300}made-up"
+    crash(program, [GOOD], [], REFUSED._replace(message=f"{'x' * 200} {secret} was refused"))
+    assert "made-up" not in KnownSecrets([secret]).mask(working.findings["exception"].text)
+
+
+@pytest.mark.parametrize(("earlier", "offsets"), [(None, {23}), (BAD, set())])
+def test_a_kind_of_record_that_was_handled_before_is_not_unusual(working, program, earlier, offsets):
+    working.write(earlier)
+    working.fetch()
+    working.commit()
+    working.work(1)
+    crash(program, [BAD, GOOD], [], None)
+    assert named(working) == offsets
+
+
+def test_a_hang_is_not_blamed_on_a_committed_record_while_another_partition_is_open(world):
+    other = Log(world, "orders", 1)
+    world.join()
+    world.run(10, world.process, other.process)
+    world.write(BAD)
+    world.fetch()
+    world.commit()
+    world.run(30, world.receive, other.receive)
+    assert world.summary.status == "stuck"
+    assert named(world) == set()
+
+
+def test_an_exception_that_recurred_during_progress_yields_to_a_new_one_at_a_crash(working, program):
+    working.run(12, working.process, lambda: program.print(REFUSED))
+    program.print(NO_EMAIL)
+    crash(program, [GOOD], [], REFUSED)
+    assert [each.latest.type for each in working.summary.exceptions if each.may_be_cause] == ["KeyError"]
+
+
+@pytest.mark.parametrize(("is_over", "started_after_ms", "is_shown"), [(True, 1, False), (True, -1, True), (False, 1, True)])
+def test_a_summary_leaves_out_the_resolved_findings_of_earlier_runs(working, program, capsys, is_over, started_after_ms, is_shown):
+    crash(program, [GOOD, BAD], [], None)
+    finding = replace(working.findings["quits-after-batch"], is_over=is_over)
+    summary = replace(working.summary, run_ids=("run",), findings=(finding,))
+    _print_summary(SimpleNamespace(applications=lambda: [summary]), "run", started_ms=finding.last_ms + started_after_ms)
+    assert (finding.text in capsys.readouterr().err) == is_shown
+
+
+def test_a_record_that_was_fetched_after_leaving_the_group_is_not_blamed(working, program):
+    working.write(GOOD)
+    working.fetch()
+    working.commit()
+    working.leave()
+    working.cluster.now_ms += 300
+    crash(program, [GOOD], [], REFUSED)
+    assert 21 not in named(working)
