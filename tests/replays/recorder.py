@@ -53,6 +53,7 @@ class Recorder:
         """Set at the end of :func:`following`."""
         self.faults: dict[str, Fault] = {}
         """The faults that a scenario has caused itself, keyed by service. The others follow from a service's mode and output."""
+        self.earlier_faults: dict[str, Fault] = {}
         self._polled_levels: dict[LevelKey, Level] = {}
         self._truths: dict[str, list[tuple[float, Truth]]] = {}
         self._names: dict[str, set[str]] = {}
@@ -83,7 +84,7 @@ class Recorder:
         truth = sample.truth._replace(waits_s=tuple(round(wait_s) for wait_s in sample.truth.waits_s))
         self._truths.setdefault(service.name, []).append((at_ms, truth))
         self._names.setdefault(service.name, set()).add(track.summary.name)
-        if not re.search("|".join(_REPORTS.values()), service.output):
+        if service.name not in self._unreported_ms or not re.search("|".join(_REPORTS.values()), service.output):
             self._unreported_ms[service.name] = at_ms
 
     def add_subjects(self, run: Run) -> None:
@@ -91,9 +92,8 @@ class Recorder:
             service = track.service
             fault = self.faults.get(service.name) or self._fault(run, track)
             names = [] if service.habits.is_hidden else sorted(self._names[service.name])
-            self.recorded.subjects.append(
-                Subject(service.name, service.library, service.mode, service.group, names, self._truths[service.name], fault)
-            )
+            subject = Subject(service.name, service.library, service.mode, service.group, names, self._truths[service.name], fault)
+            self.recorded.subjects.append(subject._replace(earlier_fault=self.earlier_faults.get(service.name)))
 
     def _fault(self, run: Run, track: Track) -> Fault | None:
         service = track.service
@@ -102,7 +102,7 @@ class Recorder:
             return None
         if status in _REPORTS and service.mode != "crash":
             assert _REPORTS[status] in service.output, track.report(["did not reach its bug"])
-            since_ms = self._unreported_ms.get(service.name, _wall_ms(run, track.joined_s))
+            since_ms = self._unreported_ms[service.name]
         else:
             since_ms = _wall_ms(run, track.joined_s if track.unusual_s is None else track.unusual_s)
         if track.unusual_id is None:

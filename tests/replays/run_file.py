@@ -31,6 +31,9 @@ class Fault(NamedTuple):
     partition: int | None = None
     offset: int | None = None
     """The record at which it happened, if a record caused it."""
+    repair_ms: float = math.inf
+    until_ms: float = math.inf
+    """When its repair began, and when the service had caught up again."""
 
 
 class Subject(NamedTuple):
@@ -44,6 +47,8 @@ class Subject(NamedTuple):
     truths: list[tuple[float, Truth]]
     """The truth at each wall-clock time at which it was sampled."""
     fault: Fault | None = None
+    earlier_fault: Fault | None = None
+    """A fault that was repaired before the other one."""
 
 
 class LocalInputs(NamedTuple):

@@ -13,6 +13,7 @@ from confluent_kafka import Producer
 
 from tests.conformance.status import bugs, lifetime
 from tests.conformance.status.run import FEEDER, PARTITIONS, Run, Track, running
+from tests.replays import decoys, recoveries
 from tests.replays.recorder import Recorder, following
 from tests.replays.run_file import Fault
 
@@ -115,6 +116,10 @@ SCENARIOS: Final[Mapping[str, Callable[[Recorder, Path], None]]] = {
     "bugs-share-and-connect": partial(_bugs, ["share-consumer", "sink-connector"]),
     "bugs-manual-commits": _manual_commits,
     "bugs-from-inside": _inside,
+    "handled-odd-records": decoys.handled_odd_records,
+    "background-exceptions": decoys.background_exceptions,
+    "long-outage": recoveries.long_outage,
+    "fix-and-crash-again": recoveries.fix_and_crash_again,
     "rare-commits": _rare_commits,
     "life-libraries": partial(_life, ["confluent-kafka", "kafka-python", "faststream", "kafkajs", "kafka-go", "franz-go"]),
     "life-java": partial(_life, ["spring-boot", "quarkus", "kafka-streams"]),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import re
+import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
@@ -18,7 +18,8 @@ from tests.replays.run_file import Fault, RecordedRun, Subject
 UNNOTICED_S: Final = 20.0
 """How long after work has stopped a certain ``ok`` is still not false: three missed auto-commits, and one interval to notice them."""
 HALTS: Final = ("stuck", "stopped", "exited", "waiting")
-_NAMED_OFFSET: Final = re.compile(r"\b[Tt]he record at offset (\d+)")
+BACKGROUND_FUNCTION: Final = "refresh_rates"
+"""Where the noisy services raise the exception that has nothing to do with their records."""
 
 
 class Statement(NamedTuple):
@@ -65,6 +66,8 @@ def polled_scores(run: RecordedRun, samples: Mapping[str, Sequence[PolledSample]
 
 
 def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[Statement]:
+    originals = {sample.at_s: sample.findings for sample in samples}
+    samples = [sample._replace(findings=_current_findings(subject, sample)) for sample in samples]
     general: dict[float, list[str]] = {}
     for falsehood in statements.falsehoods(samples, habits_of(subject.library)):
         general.setdefault(falsehood.sample.at_s, []).append(falsehood.code)
@@ -81,7 +84,7 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
         if subject.library == "kafka-streams":
             # The truth does not include the committed offsets of its repartition topic.
             codes = [code for code in codes if code != "too much lag"]
-        fault = _active(subject.fault, sample.at_s)
+        fault = _active(subject.earlier_fault, sample.at_s) or _active(subject.fault, sample.at_s)
         is_doubted_problem = not sample.is_certain and sample.status not in ("ok", "waiting", "exited")
         if fault is None:
             is_alarm = is_doubted_problem or any(code.startswith("hint") for code in codes)
@@ -92,10 +95,30 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
                 *_about_fault(subject, fault, sample, all_committed_s),
                 *(code for code in codes if not code.startswith(("hint", "warning", "status"))),
             ]
+        if blamed := [each for each in originals[sample.at_s] if _is_background(each) and each.exception.may_be_cause]:
+            is_alarm = True
+            has_real_exception = any(finding.exception for finding in sample.findings)
+            if sample.status == "stuck" or has_real_exception or any(each.exception.records for each in blamed):
+                false.append("background exception")
         is_located = fault is not None and any(_locates(finding, fault) for finding in sample.findings if not finding.is_over)
         is_guessed = is_located and sample.status == "ok" and not sample.is_certain
         is_found = is_guessed or (fault is not None and sample.status == fault.status)
+        is_found &= fault is subject.fault
         yield Statement(sample.at_s, sample.is_certain, is_found, is_alarm, next(iter(false), ""))
+
+
+def _current_findings(subject: Subject, sample: Sample) -> tuple[Finding, ...]:
+    """Leave out the findings that truly describe something other than the service's present state."""
+    findings = [finding for finding in sample.findings if not _is_background(finding)]
+    earlier = subject.earlier_fault
+    if earlier is not None and sample.at_s * 1000 >= earlier.repair_ms:
+        findings = [finding for finding in findings if not _locates(finding, earlier)]
+    return tuple(findings)
+
+
+def _is_background(finding: Finding) -> bool:
+    location = None if finding.exception is None else finding.exception.latest.location
+    return finding.kind == "exception" and location is not None and location.function == BACKGROUND_FUNCTION
 
 
 def _locates(finding: Finding, fault: Fault) -> bool:
@@ -114,7 +137,8 @@ def _all_committed_s(subject: Subject, at_s: float) -> float:
 
 def _may_be_unnoticed(fault: Fault, at_s: float, all_committed_s: float) -> bool:
     # A hang leaves no trace while every record is committed, as it is if auto-commit has passed the last one.
-    return fault.status not in HALTS or at_s - max(fault.since_ms / 1000, all_committed_s) <= UNNOTICED_S
+    is_repaired = at_s * 1000 >= fault.repair_ms
+    return fault.status not in HALTS or is_repaired or at_s - max(fault.since_ms / 1000, all_committed_s) <= UNNOTICED_S
 
 
 def _about_fault(subject: Subject, fault: Fault, sample: Sample, all_committed_s: float) -> Iterator[str]:
@@ -143,7 +167,9 @@ def _about_exception(exception: ExceptionSummary, culprit: RecordPosition) -> It
 def _as_polled(subject: Subject) -> Fault | None:
     """Return the fault as far as a group's offsets and members can show it."""
     fault = subject.fault
-    if fault is None or fault.status == "failing":
+    # A cluster without a running broker cannot be polled. The app says so for the whole cluster.
+    is_outage = fault is not None and fault.status == "waiting" and fault.repair_ms < math.inf
+    if fault is None or fault.status == "failing" or is_outage:
         return None
     if subject.mode == "lost-response":
         return fault._replace(status="stuck")
@@ -160,14 +186,14 @@ def polled_statement(fault: Fault | None, sample: PolledSample, all_committed_s:
     is_wrong = status.status not in ("ok", *true)
     is_missed = status.status == "ok" and fault is not None and not _may_be_unnoticed(fault, sample.at_s, all_committed_s)
     falsehood = f"status {status.status}" if (is_wrong or is_missed) and status.is_certain else ""
-    named = _NAMED_OFFSET.search("" if status.record is None else status.record.oddity)
-    if named and (fault is None or (status.partition, int(named[1])) != (fault.partition, fault.offset)):
+    named = status.record.odd_offset if status.is_only_suspect else None
+    if named is not None and (fault is None or (status.partition, named) != (fault.partition, fault.offset)):
         falsehood = "innocent record"
     return Statement(sample.at_s, status.is_certain, status.status in true, is_wrong and not status.is_certain, falsehood)
 
 
 def _active(fault: Fault | None, at_s: float) -> Fault | None:
-    return fault if fault is not None and at_s * 1000 >= fault.since_ms else None
+    return fault if fault is not None and fault.since_ms <= at_s * 1000 < fault.until_ms else None
 
 
 def _score(subject: Subject, judge: str, fault: Fault | None, said: Sequence[Statement]) -> Score:
@@ -191,7 +217,7 @@ def _delay_s(fault: Fault | None, found: Iterable[Statement]) -> float | None:
     return None if fault is None or first is None else first.at_s - fault.since_ms / 1000
 
 
-HEADING: Final = f"{'service':38}{'judge':10}{'truth':16}{'false':>6}{'alarm':>7}{'found':>7}{'certain':>9}{'uncertain':>11}"
+HEADING: Final = f"{'service':41}{'judge':10}{'truth':16}{'false':>6}{'alarm':>7}{'found':>7}{'certain':>9}{'uncertain':>11}"
 
 
 def format_score(score: Score) -> str:
@@ -201,4 +227,4 @@ def format_score(score: Score) -> str:
         return "never" if seconds is None else f"{seconds:.0f}"
 
     times = f"{score.false_s:6.1f}{score.alarm_s:7.0f}{delay(score.found_s):>7}{delay(score.certain_s):>9}"
-    return f"{score.service:38}{score.judge:10}{score.truth:16}{times}{score.uncertain_share:11.0%}  {', '.join(score.falsehoods)}".rstrip()
+    return f"{score.service:41}{score.judge:10}{score.truth:16}{times}{score.uncertain_share:11.0%}  {', '.join(score.falsehoods)}".rstrip()

@@ -13,6 +13,9 @@ RUNS = run_names()
 LONG_RUN = "rare-commits"
 KNOWN_MISSES = {
     "bugs-kafka-go": {
+        ("kafka-go-crash", "attached"): (
+            "It crashes before the first look, so none of its commits is seen. The run ends before its member has been gone for 30 s."
+        ),
         ("kafka-go-first-hang", "attached"): (
             "It never commits, so only records that arrive after the first look count. The run ends before they have waited for 30 s."
         ),
@@ -20,6 +23,11 @@ KNOWN_MISSES = {
     "bugs-kafkajs": {
         ("kafkajs-first-hang", "attached"): (
             "Its member is removed for missed heartbeats before its first commit. Without members and offsets, a group has no topics."
+        ),
+    },
+    "bugs-spring-boot": {
+        ("spring-boot-first-hang", "attached"): (
+            "It never commits, so only records that arrive after the first look count. The run ends before they have waited for 30 s."
         ),
     },
 }

@@ -64,12 +64,10 @@ def test_a_local_statement(fault, sample, falsehood):
         (HANG._replace(since_ms=120_000), GroupStatus(), ""),
         (HANG, GroupStatus(status="stopped"), ""),
         (HANG, GroupStatus(status="falling-behind"), "status falling-behind"),
-        (HANG, GroupStatus(status="stuck", partition=1, record=WaitingRecord(3, None, "The record at offset 7 is odd.")), ""),
-        (
-            HANG,
-            GroupStatus(status="stuck", partition=1, record=WaitingRecord(3, None, "The record at offset 3 is odd.")),
-            "innocent record",
-        ),
+        (HANG, GroupStatus(status="stuck", partition=1, record=WaitingRecord(3, odd_offset=7)), ""),
+        (HANG, GroupStatus(status="stuck", partition=1, record=WaitingRecord(3, odd_offset=3)), ""),
+        (HANG, GroupStatus(status="stuck", partition=1, record=WaitingRecord(7, odd_offset=7), is_only_suspect=True), ""),
+        (HANG, GroupStatus(status="stuck", partition=1, record=WaitingRecord(3, odd_offset=3), is_only_suspect=True), "innocent record"),
     ],
 )
 def test_an_attached_statement(fault, status, falsehood):

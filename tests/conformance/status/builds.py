@@ -83,12 +83,19 @@ TOOLCHAINS: Final[Mapping[str, Toolchain]] = {
     "lag-monitor": PYTHON,
     "proxied-billing": PYTHON,
     "proxied-shipping": PYTHON,
+    "handling-confluent": PYTHON,
+    "handling-kafka-python": PYTHON,
     "crashing-python": PYTHON,
     "crashing-kafkajs": NODE,
     "crashing-kafka-go": GO,
     "crashing-spring": MAVEN,
 }
-SHARED_SOURCES: Final = {"proxied-billing": "confluent-kafka", "proxied-shipping": "confluent-kafka"}
+SHARED_SOURCES: Final = {
+    "proxied-billing": "confluent-kafka",
+    "proxied-shipping": "confluent-kafka",
+    "handling-confluent": "handles-errors",
+    "handling-kafka-python": "handles-errors",
+}
 
 
 def build(library: str) -> Path:

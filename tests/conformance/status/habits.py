@@ -28,6 +28,7 @@ _RETRIES: Final = frozenset({"retries-without-idempotence"})
 _NEW_CLIENTS: Final = _RETRIES | {"client-per-task"}
 _FAUST: Final = Habits(commit_s=2.8, stages=2, true_hints=_RETRIES)
 _PROXIED: Final = Habits(is_hidden=True, true_hints=_RETRIES)
+_HANDLING: Final = Habits(true_hints=frozenset({"commits-each-record"}))
 _SPARK: Final = Habits(is_member=False, pause_s=10.0, commit_s=0.0)
 _TOOL: Final = Habits(is_member=False, processes_orders=False, commit_s=0.0)
 
@@ -46,6 +47,8 @@ HABITS: Final[Mapping[str, Habits]] = {
     "lag-monitor": _TOOL,
     "proxied-billing": _PROXIED,
     "proxied-shipping": _PROXIED,
+    "handling-confluent": _HANDLING,
+    "handling-kafka-python": _HANDLING,
 }
 
 

@@ -130,7 +130,7 @@ class Run:
             self._producer.poll(0)
             for track in self.tracks:
                 while track.joined_s is not None and track.is_fed and track.fed < (self.now_s - track.joined_s) * ORDERS_PER_S:
-                    self._feed(track, _order(track.fed))
+                    self.feed_order(track)
             if self.now_s - self._sampled_s >= self.sample_s:
                 self._sample()
                 if is_done():
@@ -146,9 +146,12 @@ class Run:
     def feed_unusual_order(self, track: Track) -> None:
         self.on_step(f"{track.service.name} gets the unusual order {track.fed}")
         track.unusual_id, track.unusual_s = track.fed, self.now_s
-        self._feed(track, "<order/>" if track.service.mode in ("crash", "malformed") else _order(track.fed, unusual=True))
+        self.feed(track, "<order/>" if track.service.mode in ("crash", "malformed") else _order(track.fed, unusual=True))
 
-    def _feed(self, track: Track, value: str) -> None:
+    def feed_order(self, track: Track, *, is_unusual: bool = False) -> None:
+        self.feed(track, _order(track.fed, unusual=is_unusual))
+
+    def feed(self, track: Track, value: str | None) -> None:
         number = track.fed
 
         def note_arrival(error: object, message: object) -> None:

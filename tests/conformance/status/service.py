@@ -9,6 +9,7 @@ Every program in ``services`` follows the same contract:
 - In the mode ``dead-letters``, which only the Spring and Streams services have, an unusual order fails until the file ``fixed`` exists.
 - In the mode ``partition-hangs``, an unusual order makes it print ``hanging`` and process no more orders of that partition.
 - In the mode ``exactly-once``, which only the Streams service has, it uses transactions.
+- ``handles-errors`` writes no invoices, and has modes of its own, which its source describes.
 - The mode ``first-hang`` reaches the program as ``hang``. Its very first order is the unusual one.
 - If it does not stay in a group, it prints ``ready`` when it has started. A tool, for which no order waits, prints ``finished a task``
   whenever it has. See ``habits.py``.
@@ -75,7 +76,7 @@ class Service(ABC):
     @property
     @abstractmethod
     def exit_status(self) -> int | None:
-        """The first instance's exit status, or None while it runs."""
+        """The exit status of the first instance, or of the one that has replaced it. None while it runs."""
 
     @property
     @abstractmethod
@@ -98,6 +99,7 @@ class Program(Service):
         super().__init__(lab, library, mode, name)
         self._uses_runner = uses_runner
         self._pids: set[str] = set()
+        self._restarts = 0
         self._servers = proxy or lab.bootstrap_servers
         self.instances: list[subprocess.Popen[bytes]] = []
         self._toolchain, self._build = TOOLCHAINS[library], build(library)
@@ -121,7 +123,9 @@ class Program(Service):
 
     @property
     def has_exited_instance(self) -> bool:
-        return any(instance.poll() is not None for instance in self.instances)
+        # A runner outlives its program for a moment.
+        has_lost_program = self._uses_runner and not self._children() and bool(self.processed)
+        return has_lost_program or any(instance.poll() is not None for instance in self.instances)
 
     def start_instance(self) -> None:
         scratch = self._directory / f"instance-{len(self.instances)}"
@@ -139,6 +143,12 @@ class Program(Service):
                 subprocess.Popen(command, cwd=self._directory, env=variables, stdin=subprocess.PIPE, stdout=log, stderr=log)
             )
         self._pids.add(str(self.instances[-1].pid))
+
+    def fix_and_restart(self) -> None:
+        """Replace the only instance, which has exited."""
+        (self._directory / "fixed").touch()
+        self.start_instance()
+        self._restarts += 1
 
     def close_last_instance(self) -> None:
         self.instances[-1].stdin.close()
@@ -161,7 +171,7 @@ class Program(Service):
 
     @property
     def exit_status(self) -> int | None:
-        return self.instances[0].poll()
+        return self.instances[self._restarts].poll()
 
     @property
     def output(self) -> str:
