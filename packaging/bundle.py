@@ -1,7 +1,7 @@
 """Builds the bundle that every installer contains: CPython, KafkaLab and its dependencies. ``licences.py`` adds the licences.
 
-CPython comes from conda-forge for Linux and macOS (see ``cpython.py``), and from Maven Central for Windows. The dependencies are PyPI
-wheels, which uv selects for the target platform. Nothing is compiled, so each bundle can be built on any system that has Maven.
+CPython comes from conda-forge, whose builds are optimized. The dependencies are PyPI wheels, which uv selects for the target platform.
+Nothing is compiled to machine code, so every bundle can be built on Linux.
 """
 
 from __future__ import annotations
@@ -11,7 +11,6 @@ import os
 import shutil
 import subprocess
 import sys
-import zipfile
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,11 +18,8 @@ from typing import Final
 
 ROOT: Final = Path(__file__).resolve().parents[1]
 BUILD: Final = ROOT / "build" / "installers"
-CPYTHON_VERSION: Final = "3.13.5-1.5.12"
-PYTHON_VERSION: Final = ".".join(CPYTHON_VERSION.split(".")[:2])
 TESTED_VERSIONS: Final = ("--constraint", ROOT / "packaging" / "constraints.txt")
 FETCH_TIMEOUT_S: Final = 600.0
-MAVEN_COPY: Final = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy"
 
 STDLIB_LEFT_OUT: Final = (
     "test",
@@ -39,6 +35,7 @@ STDLIB_LEFT_OUT: Final = (
     "config-*",
     "__pycache__",
     "_test*",
+    "_ctypes_test*",
     "xx*",
     "_xx*",
     "_sqlite3*",
@@ -47,12 +44,9 @@ STDLIB_LEFT_OUT: Final = (
     "_curses*",
     "curses",
     "readline*",
-    "tcl*",
-    "tk*",
     "dbm",
     "_dbm*",
     "_gdbm*",
-    "pyshellext*",
     "winsound*",
 )
 """Parts of the standard library that KafkaLab does not load."""
@@ -61,6 +55,11 @@ OLDEST_MACOS: Final = "13.0"
 MACOS_LIBRARIES: Final = tuple(f"lib{name}.dylib" for name in ("ssl.3", "crypto.3", "ffi.8", "bz2", "lzma.5", "expat.1", "mpdec.4", "z.1"))
 LINUX_LIBRARIES: Final = ("libssl.so.3", "libcrypto.so.3", "libffi.so.8", "libbz2.so.1.0", "liblzma.so.5", "libexpat.so.1", "libmpdec.so.4")
 """The libraries that conda-forge's CPython modules link against. zlib is omitted because CPython, like Qt, uses the system copy."""
+OLDEST_WINDOWS: Final = "10"
+WINDOWS_INTERPRETER_FILES: Final = ("python.exe", "python3.dll", "zlib.dll", "vcruntime140.dll", "vcruntime140_1.dll")
+"""The files beside Python's versioned DLL. Windows itself has the Universal C Runtime."""
+WINDOWS_LIBRARIES: Final = ("libssl-3-x64", "libcrypto-3-x64", "ffi-8", "libbz2", "liblzma", "libexpat", "libmpdec-4", "zstd")
+"""The libraries that CPython's modules link against. Windows looks for them in the directory of the module."""
 PACKAGES_LEFT_OUT: Final = (
     "bin",
     "**/tests",
@@ -133,27 +132,42 @@ class Target:
     """A bundle's target platform."""
 
     name: str
-    classifier: str
-    """The platform's Maven classifier. For macOS, this is the conda-forge platform name instead."""
+    conda_platform: str
+    """The platform's name in conda-forge."""
     platform: str
     """The platform's name in uv."""
-    python: str
-    """The interpreter path, relative to the bundle's ``python`` directory."""
-    stdlib: str
+    python_version: str
 
     @property
     def folder(self) -> Path:
         """The bundle's build directory."""
         return BUILD / self.name
 
+    @property
+    def python(self) -> str:
+        """The interpreter path, relative to the bundle's ``python`` directory."""
+        return "python.exe" if self is WINDOWS else f"bin/python{self.python_version}"
 
-WINDOWS: Final = Target("windows", "windows-x86_64", "x86_64-pc-windows-msvc", "python.exe", "Lib")
+    @property
+    def stdlib(self) -> str:
+        """The standard library's path, relative to the bundle's ``python`` directory."""
+        return "Lib" if self is WINDOWS else f"lib/python{self.python_version}"
+
+    @property
+    def python_tag(self) -> str:
+        """The Python version as it appears in file names, such as ``313``."""
+        return self.python_version.replace(".", "")
+
+
+# conda-forge's 3.13 for Windows is not optimized. On macOS, Qt for 3.14 would need macOS 15.
+WINDOWS: Final = Target("windows", "win-64", "x86_64-pc-windows-msvc", "3.14")
 MACOS: Final = {
-    "arm64": Target("macos-arm64", "osx-arm64", "aarch64-apple-darwin", f"bin/python{PYTHON_VERSION}", f"lib/python{PYTHON_VERSION}"),
-    "x86_64": Target("macos-x64", "osx-64", "x86_64-apple-darwin", f"bin/python{PYTHON_VERSION}", f"lib/python{PYTHON_VERSION}"),
+    "arm64": Target("macos-arm64", "osx-arm64", "aarch64-apple-darwin", "3.13"),
+    "x86_64": Target("macos-x64", "osx-64", "x86_64-apple-darwin", "3.13"),
 }
 """The macOS targets, keyed by Apple's name for the architecture."""
-LINUX: Final = Target("linux", "linux-x86_64", "x86_64-manylinux_2_34", f"bin/python{PYTHON_VERSION}", f"lib/python{PYTHON_VERSION}")
+LINUX: Final = Target("linux", "linux-64", "x86_64-manylinux_2_34", "3.13")
+WINDOWS_PYTHON_DLL: Final = f"python{WINDOWS.python_tag}.dll"
 
 
 def run(*command: str | Path, cwd: Path | None = None) -> None:
@@ -198,17 +212,20 @@ def make_bundle(target: Target) -> Path:
     """Assemble a target's Python and packages, and return the ``python`` directory that contains them."""
     shutil.rmtree(target.folder, ignore_errors=True)
     python = target.folder / "python"
+    downloaded = target.folder / "python-downloaded"
+    _download_python(target, downloaded)
     if target is WINDOWS:
-        _unpack_python(target, python)
+        _copy_windows_python(downloaded, python)
     else:
-        _copy_optimised_python(target, python)
+        _copy_posix_python(target, downloaded, python)
+    shutil.rmtree(downloaded)
     packages = python / target.stdlib / "site-packages"
     _install_packages(target, packages)
     _trim(packages, PACKAGES_LEFT_OUT)
     _trim_qt(packages / "PySide6")
     if target is LINUX:
         _strip(python)
-    _compile(python / target.stdlib)
+    _compile(target, python / target.stdlib)
     return python
 
 
@@ -219,62 +236,48 @@ def _strip(python: Path) -> None:
             run("strip", "--strip-unneeded", path)
 
 
-def _copy_optimised_python(target: Target, python: Path) -> None:
-    installed = python.with_name(f"{python.name}-installed")
+def _download_python(target: Target, folder: Path) -> None:
     if target is LINUX:
-        fetch(sys.executable, ROOT / "packaging" / "linux" / "cpython.py", PYTHON_VERSION, installed)
-    else:
-        fetch(sys.executable, ROOT / "packaging" / "macos" / "cpython.py", PYTHON_VERSION, target.classifier, OLDEST_MACOS, installed)
+        _install_linux_python(target.python_version, folder)
+        return
+    oldest = OLDEST_WINDOWS if target is WINDOWS else OLDEST_MACOS
+    fetch(sys.executable, ROOT / "packaging" / "extract_cpython.py", target.python_version, target.conda_platform, oldest, folder)
+
+
+def _install_linux_python(python_version: str, folder: Path) -> None:
+    fetch(sys.executable, ROOT / "packaging" / "linux" / "cpython.py", python_version, folder)
+
+
+def _copy_posix_python(target: Target, downloaded: Path, python: Path) -> None:
     libraries = LINUX_LIBRARIES if target is LINUX else MACOS_LIBRARIES
     # Copy the files so that stripping does not modify conda's cache. The installed files are links into that cache.
-    stdlib = shutil.copytree(installed / target.stdlib, python / target.stdlib)
+    stdlib = shutil.copytree(downloaded / target.stdlib, python / target.stdlib)
     (python / "bin").mkdir()
     for name in (target.python, *(f"lib/{library}" for library in libraries)):
-        shutil.copy(installed / name, python / name)
+        shutil.copy(downloaded / name, python / name)
     # The uuid module needs its C extension and libuuid only for uuid1().
     _trim(stdlib / "lib-dynload", (*STDLIB_LEFT_OUT, "_uuid*"))
     _trim(stdlib, STDLIB_LEFT_OUT)
-    shutil.rmtree(installed)
 
 
-def _unpack_python(target: Target, python: Path) -> None:
-    archive = BUILD / "cache" / f"cpython-{CPYTHON_VERSION}-{target.classifier}.jar"
-    if not archive.exists():
-        archive.parent.mkdir(parents=True, exist_ok=True)
-        artifact = f"org.bytedeco:cpython:{CPYTHON_VERSION}:jar:{target.classifier}"
-        fetch("mvn", "-q", "-B", MAVEN_COPY, f"-Dartifact={artifact}", f"-DoutputDirectory={archive.parent}")
-    unpacked = python.with_name(f"{python.name}-unpacked")
-    inner = f"org/bytedeco/cpython/{target.classifier}/"
-    with zipfile.ZipFile(archive) as jar:
-        jar.extractall(unpacked, [name for name in jar.namelist() if name.startswith(inner)])
-    found = unpacked / inner
-    stdlib = python / target.stdlib
-    stdlib.parent.mkdir(parents=True)
-    if target is WINDOWS:
-        (found / "lib").rename(stdlib)
-        for name in ("python.exe", "python313.dll"):
-            shutil.move(found / name, python / name)
-        # Extension modules and their libraries are loaded from the directory of the interpreter.
-        for path in [*stdlib.glob("*.pyd"), *stdlib.glob("*.dll")]:
-            shutil.move(path, python / path.name)
-        _trim(python, STDLIB_LEFT_OUT)
-    else:
-        (found / "lib" / f"python{PYTHON_VERSION}").rename(stdlib)
-        interpreter = python / target.python
-        interpreter.parent.mkdir()
-        shutil.move(found / "bin" / interpreter.name, interpreter)
-        interpreter.chmod(0o755)
-        for path in found.glob("lib*.*"):
-            if path.is_file() and "jnipython" not in path.name:
-                shutil.move(path, python / path.name)
-        _trim(stdlib / "lib-dynload", STDLIB_LEFT_OUT)
-    _trim(stdlib, STDLIB_LEFT_OUT)
-    shutil.rmtree(unpacked)
+def _copy_windows_python(downloaded: Path, python: Path) -> None:
+    stdlib = shutil.copytree(downloaded / WINDOWS.stdlib, python / WINDOWS.stdlib)
+    for name in (WINDOWS_PYTHON_DLL, *WINDOWS_INTERPRETER_FILES):
+        shutil.copy(downloaded / name, python)
+    modules = python / "DLLs"
+    modules.mkdir()
+    for module in (downloaded / modules.name).glob("*.pyd"):
+        shutil.copy(module, modules)
+    for library in WINDOWS_LIBRARIES:
+        shutil.copy(downloaded / "Library" / "bin" / f"{library}.dll", modules)
+    _trim(modules, STDLIB_LEFT_OUT)
+    # A virtual environment would be useless without pip.
+    _trim(stdlib, (*STDLIB_LEFT_OUT, "venv"))
 
 
 def _install_packages(target: Target, packages: Path) -> None:
     # Copy instead of linking, so that stripping does not modify uv's cache or the environments created from it.
-    where = ("--python-version", PYTHON_VERSION, "--python-platform", target.platform, "--target", packages)
+    where = ("--python-version", target.python_version, "--python-platform", target.platform, "--target", packages)
     if target in MACOS.values():
         os.environ["MACOSX_DEPLOYMENT_TARGET"] = OLDEST_MACOS  # uv has no option for this.
     fetch(
@@ -365,31 +368,34 @@ def _remove(path: Path) -> None:
         path.unlink()
 
 
-def compile_modules(folder: Path) -> None:
+def compile_modules(folder: Path, target: Target) -> None:
     """Compile all modules to bytecode. Installers change file timestamps, so the bytecode is not validated against the source at import
     time.
     """
     how = ("-m", "compileall", "-q", "-j", str(os.cpu_count() or 1), "--invalidation-mode", "unchecked-hash")
-    run(_interpreter_of_same_version(), "-I", *how, folder)
+    run(_interpreter_of_version(target.python_version), "-I", *how, folder)
 
 
-def _compile(stdlib: Path) -> None:
-    compile_modules(stdlib)
+def _compile(target: Target, stdlib: Path) -> None:
+    compile_modules(stdlib, target)
     packages = [package for package in (stdlib / "site-packages").iterdir() if package.name not in WITH_SOURCES]
     for source in [source for package in packages for source in package.rglob("*.py")]:
-        compiled = source.parent / "__pycache__" / f"{source.stem}.cpython-{PYTHON_VERSION.replace('.', '')}.pyc"
+        compiled = source.parent / "__pycache__" / f"{source.stem}.cpython-{target.python_tag}.pyc"
         compiled.replace(source.with_suffix(".pyc"))
         source.unlink()
 
 
-def _interpreter_of_same_version() -> Path:
-    """A Python that runs on this machine and produces bytecode compatible with the bundled interpreters."""
-    if f"{sys.version_info.major}.{sys.version_info.minor}" == PYTHON_VERSION:
+def _interpreter_of_version(python_version: str) -> Path:
+    """A Python that runs on this machine and produces that version's bytecode."""
+    if f"{sys.version_info.major}.{sys.version_info.minor}" == python_version:
         return Path(sys.executable)
     if sys.platform != "linux":
-        raise SystemExit(f"Building installers on this system requires Python {PYTHON_VERSION}, not {sys.version.split()[0]}.")
-    python = BUILD / "cache" / f"python-{CPYTHON_VERSION}"
-    if not (python / LINUX.python).exists():
-        shutil.rmtree(python, ignore_errors=True)
-        _unpack_python(LINUX, python)
-    return python / LINUX.python
+        raise SystemExit(f"Building this installer on this system requires Python {python_version}, not {sys.version.split()[0]}.")
+    folder = BUILD / "cache" / f"python-{python_version}"
+    if not folder.exists():
+        # An interrupted download must not pass for a complete one.
+        partial = folder.with_name(f"{folder.name}-partial")
+        shutil.rmtree(partial, ignore_errors=True)
+        _install_linux_python(python_version, partial)
+        partial.rename(folder)
+    return folder / "bin" / f"python{python_version}"

@@ -22,7 +22,6 @@ from windows import sign
 DIST: Final = Path(__file__).resolve().parents[1] / "dist"
 PLATFORMS: Final = ("windows", "macos", "linux")
 TOOLS: Final = {
-    "mvn": "maven",
     "makensis": "nsis",
     "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64",
     "dpkg-deb": "dpkg",

@@ -1,6 +1,6 @@
 """Installs conda-forge's CPython for Linux into a directory: ``cpython.py VERSION FOLDER``.
 
-Unlike the Maven Central build, the conda-forge build uses profile-guided and link-time optimization (PGO and LTO).
+That build uses profile-guided and link-time optimization (PGO and LTO).
 """
 
 from __future__ import annotations

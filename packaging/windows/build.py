@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 import shlex
 import shutil
-import subprocess
 import sys
 from pathlib import Path
 from typing import Final
@@ -21,8 +20,6 @@ from kafkalab.tools.launchers import write_launchers
 HERE: Final = Path(__file__).resolve().parent
 GCC: Final = "x86_64-w64-mingw32-gcc"
 WINDRES: Final = "x86_64-w64-mingw32-windres"
-OBJDUMP: Final = "x86_64-w64-mingw32-objdump"
-PYTHON_DLL: Final = f"python{bundle.PYTHON_VERSION.replace('.', '')}.dll"
 PARTS: Final = bundle.BUILD / "windows-parts"
 """Build files that are not part of the bundle."""
 DATA_FOLDER: Final = r"$LOCALAPPDATA\kafkalab"
@@ -43,27 +40,11 @@ def build_for_trial(path: Path) -> Path:
 
 
 def _make_program() -> None:
-    python = bundle.make_bundle(bundle.WINDOWS)
+    bundle.make_bundle(bundle.WINDOWS)
     PARTS.mkdir(parents=True, exist_ok=True)
-    _forward_stable_names(python, PARTS)
     _make_launchers(PARTS)
     libraries.require_all(bundle.WINDOWS.folder, from_system=libraries.FROM_WINDOWS)
     licences.collect(bundle.WINDOWS.folder)
-
-
-def _forward_stable_names(python: Path, work: Path) -> None:
-    """Build ``python3.dll``, the stable ABI library that PySide6 links against. It forwards each symbol to the versioned DLL."""
-    listed = subprocess.run([OBJDUMP, "-p", python / PYTHON_DLL], check=True, capture_output=True, text=True).stdout
-    exported = listed.partition("[Ordinal/Name Pointer]")[2]
-    names = sorted(set(re.findall(r"\b(_?Py\w+)$", exported, re.MULTILINE)))
-    if not names:
-        raise SystemExit(f"{PYTHON_DLL} exports no Python symbols")
-    stem = PYTHON_DLL.removesuffix(".dll")
-    definition = work / "python3.def"
-    definition.write_text("LIBRARY python3.dll\nEXPORTS\n" + "".join(f"  {name} = {stem}.{name}\n" for name in names), encoding="utf-8")
-    source = work / "python3.c"
-    source.write_text("int __stdcall DllMain(void *module, unsigned reason, void *reserved) { return 1; }\n", encoding="utf-8")
-    bundle.run(GCC, "-w", "-shared", "-nostdlib", "-e", "DllMain", "-o", python / "python3.dll", source, definition)
 
 
 def _version_numbers(separator: str) -> str:
@@ -81,7 +62,7 @@ def _make_launchers(work: Path) -> None:
     bundle.run(WINDRES, quoted, version[1], "-I", work, "-o", resources, HERE / "resources.rc")
     folder = bundle.WINDOWS.folder
     (folder / "bin").mkdir()
-    common = ("-O2", "-s", "-municode", "-Wall", f'-DPYTHON_DLL=L"{PYTHON_DLL}"', HERE / "launcher.c", resources)
+    common = ("-O2", "-s", "-municode", "-Wall", f'-DPYTHON_DLL=L"{bundle.WINDOWS_PYTHON_DLL}"', HERE / "launcher.c", resources)
     bundle.run(GCC, "-mwindows", "-DWINDOWED", '-DHOME=L""', *common, "-o", folder / "KafkaLab.exe")
     bundle.run(GCC, '-DHOME=L"..\\\\"', *common, "-o", folder / "bin" / "kafkalab.exe")
     if sign.is_wanted():
@@ -105,7 +86,6 @@ def make_setup(folder: Path, path: Path, *options: str) -> Path:
         "LISTS": PARTS,
         "ICON": icon,
         "DATA": DATA_FOLDER,
-        "PYTHON_DLL": PYTHON_DLL,
         "OUT": path,
     }
     if sign.is_wanted():

@@ -64,20 +64,28 @@ VIAddVersionKey LegalCopyright "Apache License 2.0"
 !insertmacro MUI_LANGUAGE "English"
 
 ; Files that are in use cannot be replaced, so check before changing anything. The app, the CLI and all their child
-; processes keep the Python DLL open.
+; processes keep the Python DLL open. Its name depends on the Python version of the installed release.
 !macro RefuseWhileRunning un
+  ; Sets $2 to the name of a Python DLL that is in use, or to "".
+  Function ${un}FindUsedPython
+    FindFirst $1 $2 "$INSTDIR\python\python3*.dll"
+    ${DoWhile} $2 != ""
+      ClearErrors
+      FileOpen $0 "$INSTDIR\python\$2" a
+      ${IfThen} ${Errors} ${|} ${ExitDo} ${|}
+      FileClose $0
+      FindNext $1 $2
+    ${Loop}
+    FindClose $1
+  FunctionEnd
+
   Function ${un}RefuseWhileRunning
     again:
-    IfFileExists "$INSTDIR\python\${PYTHON_DLL}" 0 free
-    ClearErrors
-    FileOpen $0 "$INSTDIR\python\${PYTHON_DLL}" a
-    IfErrors 0 close
+    Call ${un}FindUsedPython
+    ${IfThen} $2 == "" ${|} Return ${|}
     MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "KafkaLab is running. Close it, then click Retry." /SD IDCANCEL IDRETRY again
     SetErrorLevel ${EXIT_RUNNING}
     Abort "KafkaLab is running. Nothing was changed."
-    close:
-    FileClose $0
-    free:
   FunctionEnd
 !macroend
 !insertmacro RefuseWhileRunning ""

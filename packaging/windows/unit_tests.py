@@ -40,10 +40,10 @@ def fetch_packages() -> None:
     """Get pytest and its plugins for Windows."""
     project = tomllib.loads((bundle.ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     wanted = [line for line in project["optional-dependencies"]["dev"] if re.match(r"[\w-]+", line)[0] in TOOLS]
-    where = ("--python-version", bundle.PYTHON_VERSION, "--python-platform", bundle.WINDOWS.platform, "--target", PACKAGES)
+    where = ("--python-version", bundle.WINDOWS.python_version, "--python-platform", bundle.WINDOWS.platform, "--target", PACKAGES)
     options = ("-q", "--only-binary", ":all:", *bundle.TESTED_VERSIONS)
     bundle.fetch(sys.executable, "-m", "uv", "pip", "install", *options, *where, *wanted, refusal=1)
-    bundle.compile_modules(PACKAGES)
+    bundle.compile_modules(PACKAGES, bundle.WINDOWS)
 
 
 def run(program: Path) -> None:

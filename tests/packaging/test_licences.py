@@ -24,7 +24,7 @@ def add_wheel(bundle: Path, name: str, *files: str) -> None:
 
 
 def test_libraries_and_wheels_get_their_texts(tmp_path: Path) -> None:
-    make_bundle(tmp_path, "python/python313.dll", "python/libffi-8.dll", "python/_ssl.pyd")
+    make_bundle(tmp_path, "python/python314.dll", "python/DLLs/ffi-8.dll", "python/DLLs/_ssl.pyd")
     add_wheel(tmp_path, "pyside6_essentials", "PySide6/Qt/lib/libQt6Core.so.6", "PySide6/Qt/lib/libicuuc.so.73")
     add_wheel(tmp_path, "two", "two-1.0.dist-info/licenses/LICENSE", "two/vendored/LICENSE")
     licences.collect(tmp_path)

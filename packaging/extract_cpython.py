@@ -1,4 +1,4 @@
-"""Extracts conda-forge's CPython for macOS into a directory: ``cpython.py VERSION PLATFORM MACOS_VERSION DIRECTORY``.
+"""Extracts conda-forge's CPython for macOS or Windows: ``extract_cpython.py VERSION PLATFORM SYSTEM_VERSION DIRECTORY``.
 
 The packages are not installed, because an installation rewrites paths inside the binaries, which invalidates their signatures.
 """
@@ -15,11 +15,13 @@ from rattler import BuildString, Client, GenericVirtualPackage, PackageName, Sub
 from rattler.package_streaming import download_and_extract
 
 
-async def extract_python(version: str, platform: str, macos_version: str, directory: Path) -> None:
-    """Extract a Python version (such as 3.13) along with its required libraries. Uses the latest patch release that runs on the given macOS
-    version.
+async def extract_python(version: str, platform: str, system_version: str, directory: Path) -> None:
+    """Extract a Python version (such as 3.13) along with its required libraries.
+
+    Uses the latest patch release that runs on the given version of the system. Each download must match the channel's SHA-256 hash.
     """
-    system = [GenericVirtualPackage(PackageName(name), Version(macos_version), BuildString("0")) for name in ("__osx", "__unix")]
+    names = ("__win",) if platform.startswith("win-") else ("__osx", "__unix")
+    system = [GenericVirtualPackage(PackageName(name), Version(system_version), BuildString("0")) for name in names]
     wanted = f"python {version}.* *_cp{version.replace('.', '')}"
     for package in await solve(["conda-forge"], [wanted], platforms=[Subdir(platform), Subdir("noarch")], virtual_packages=system):
         with tempfile.TemporaryDirectory() as extracted:
