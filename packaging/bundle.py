@@ -38,8 +38,6 @@ STDLIB_LEFT_OUT: Final = (
     "_ctypes_test*",
     "xx*",
     "_xx*",
-    "_sqlite3*",
-    "sqlite3*",
     "_tkinter*",
     "_curses*",
     "curses",
@@ -49,16 +47,27 @@ STDLIB_LEFT_OUT: Final = (
     "_gdbm*",
     "winsound*",
 )
-"""Parts of the standard library that KafkaLab does not load."""
+"""Parts of the standard library that neither KafkaLab nor the solution of an exercise needs."""
 OLDEST_MACOS: Final = "13.0"
 """The wheels of confluent-kafka and google-re2 require this version."""
-MACOS_LIBRARIES: Final = tuple(f"lib{name}.dylib" for name in ("ssl.3", "crypto.3", "ffi.8", "bz2", "lzma.5", "expat.1", "mpdec.4", "z.1"))
-LINUX_LIBRARIES: Final = ("libssl.so.3", "libcrypto.so.3", "libffi.so.8", "libbz2.so.1.0", "liblzma.so.5", "libexpat.so.1", "libmpdec.so.4")
+MACOS_LIBRARIES: Final = tuple(
+    f"lib{name}.dylib" for name in ("ssl.3", "crypto.3", "ffi.8", "bz2", "lzma.5", "expat.1", "mpdec.4", "sqlite3", "z.1")
+)
+LINUX_LIBRARIES: Final = (
+    "libssl.so.3",
+    "libcrypto.so.3",
+    "libffi.so.8",
+    "libbz2.so.1.0",
+    "liblzma.so.5",
+    "libexpat.so.1",
+    "libmpdec.so.4",
+    "libsqlite3.so.0",
+)
 """The libraries that conda-forge's CPython modules link against. zlib is omitted because CPython, like Qt, uses the system copy."""
 OLDEST_WINDOWS: Final = "10"
 WINDOWS_INTERPRETER_FILES: Final = ("python.exe", "python3.dll", "zlib.dll", "vcruntime140.dll", "vcruntime140_1.dll")
 """The files beside Python's versioned DLL. Windows itself has the Universal C Runtime."""
-WINDOWS_LIBRARIES: Final = ("libssl-3-x64", "libcrypto-3-x64", "ffi-8", "libbz2", "liblzma", "libexpat", "libmpdec-4", "zstd")
+WINDOWS_LIBRARIES: Final = ("libssl-3-x64", "libcrypto-3-x64", "ffi-8", "libbz2", "liblzma", "libexpat", "libmpdec-4", "sqlite3", "zstd")
 """The libraries that CPython's modules link against. Windows looks for them in the directory of the module."""
 PACKAGES_LEFT_OUT: Final = (
     "bin",

@@ -52,6 +52,7 @@ PARTS: Final = (
     Part("lz4", inside=r"/cramjam\."),
     Part("expat", r"/libexpat\.", r"/pyexpat\."),
     Part("mpdecimal", r"/libmpdec[.-]", r"/_decimal\."),
+    Part("sqlite", r"/(lib)?sqlite3\."),
     Part("cyrus-sasl", inside=r"/librdkafka\.dylib"),
     Part("libuv", inside=r"/(uv|win)loop/loop\."),
     Part("libyaml", inside=r"/_yaml\."),

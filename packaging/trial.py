@@ -16,6 +16,9 @@ STEP_TIMEOUT_S: Final = 180.0
 WIDTH, HEIGHT = 1440, 900
 EXERCISE: Final = "bill-every-order"
 _SOLUTION: Final = """
+import sqlite3
+billed = sqlite3.connect(":memory:")
+billed.execute("CREATE TABLE IF NOT EXISTS orders (value BLOB)")
 consumer = Consumer({**consumer_config, "enable.auto.commit": False})
 consumer.subscribe(["orders"])
 while True:
@@ -23,6 +26,7 @@ while True:
     if message is not None and not message.error():
         producer.produce("invoices", invoice_for(message.value()))
         producer.flush()
+        billed.execute("INSERT INTO orders VALUES (?)", (message.value(),))
         consumer.commit(asynchronous=False)
 """
 _STARTED: Final = time.monotonic()
@@ -34,7 +38,7 @@ def done(what: str) -> None:
 
 
 def solve_exercise(folder: Path) -> None:
-    """Complete the Python starter of :data:`EXERCISE`. The solution prints characters that no single code page has."""
+    """Complete the Python starter of :data:`EXERCISE`. The solution uses SQLite, and prints characters that no single code page has."""
     starter = folder / "invoices.py"
     starter.write_text(starter.read_text(encoding="utf-8") + 'print("✅ 배송")\n' + _SOLUTION, encoding="utf-8")
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 
 import licences
 import pytest
-from bundle import LINUX_LIBRARIES
+from bundle import LINUX_LIBRARIES, MACOS_LIBRARIES, WINDOWS_LIBRARIES
 
 PACKAGES = "python/Lib/site-packages"
 
@@ -45,7 +46,13 @@ def test_the_linux_python_and_its_libraries_get_their_texts(tmp_path: Path) -> N
     libraries = [f"python/lib/{name}" for name in LINUX_LIBRARIES]
     licences.collect(make_bundle(tmp_path, "python/lib/python3.13/lib-dynload/math.cpython-313-x86_64-linux-gnu.so", *libraries))
     parts = {path.name for path in (tmp_path / "licenses").iterdir()}
-    assert parts == {"cpython", "openssl", "libffi", "bzip2", "xz", "expat", "mpdecimal"}
+    assert parts == {"cpython", "openssl", "libffi", "bzip2", "xz", "expat", "mpdecimal", "sqlite"}
+
+
+@pytest.mark.parametrize("files", [MACOS_LIBRARIES, [f"{name}.dll" for name in WINDOWS_LIBRARIES]], ids=["macOS", "Windows"])
+def test_sqlite_is_bundled_with_its_text(tmp_path: Path, files: Sequence[str]) -> None:
+    licences.collect(make_bundle(tmp_path, *files))
+    assert "disclaims copyright" in (tmp_path / "licenses" / "sqlite" / "sqlite.txt").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("library", ["novel.dll", "libnovel.so.2", "libnovel.dylib", "PySide6/Qt/lib/libavcodec.so.61"])
