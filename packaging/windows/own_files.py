@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Final
 
 LIST: Final = "kafkalab-files.txt"
@@ -35,6 +35,19 @@ UNLISTED_FILES: Final = (
     # The installer reads each RECORD line only up to its first comma.
     f"{PACKAGES}pyqtgraph/colors/maps/CC0 legal code - applies to virids, magma, plasma, inferno and cividis.txt",
 )
+UNLISTED_PYTHON_FILES: Final = """
+    _asyncio.pyd _bz2.pyd _ctypes.pyd _ctypes_test.pyd _decimal.pyd _elementtree.pyd _hashlib.pyd _lzma.pyd _multiprocessing.pyd
+    _overlapped.pyd _queue.pyd _socket.pyd _ssl.pyd _uuid.pyd _wmi.pyd _zoneinfo.pyd pyexpat.pyd select.pyd unicodedata.pyd
+    libcrypto-3.dll libffi-8.dll libssl-3.dll python313.dll zlib1.dll
+    Lib/_compression.py Lib/_pyrepl/_minimal_curses.py Lib/_pyrepl/curses.py Lib/pathlib/_abc.py Lib/string.py
+    Lib/pip-25.1.1.dist-info/METADATA Lib/pip-25.1.1.dist-info/RECORD Lib/pip-25.1.1.dist-info/WHEEL
+    Lib/pip-25.1.1.dist-info/entry_points.txt Lib/pip-25.1.1.dist-info/top_level.txt
+    Lib/pip-25.1.1.dist-info/licenses/AUTHORS.txt Lib/pip-25.1.1.dist-info/licenses/LICENSE.txt
+    Lib/venv/__init__.py Lib/venv/__main__.py Lib/venv/scripts/common/Activate.ps1 Lib/venv/scripts/common/activate
+    Lib/venv/scripts/common/activate.fish Lib/venv/scripts/nt/activate.bat Lib/venv/scripts/nt/deactivate.bat
+    Lib/venv/scripts/posix/activate.csh
+"""
+"""The files of their CPython 3.13 that 3.14 does not have, apart from bytecode."""
 
 
 def write_lists(bundle: Path, into: Path) -> None:
@@ -43,10 +56,16 @@ def write_lists(bundle: Path, into: Path) -> None:
     _write(into / LIST, [*files, "uninstall.exe"])
     scripts = [f"bin/{form.format(tool)}" for tool in UNLISTED_TOOLS.split() for form in ("kafka-{}", "kafka-{}.sh", "kafka-{}.bat")]
     scripts += [f"bin/windows/kafka-{tool}.bat" for tool in UNLISTED_TOOLS.split()]
-    # In an older installation without a manifest, files that a later CPython version no longer ships are left behind. This is harmless.
-    cpython = [name for name in files if name.startswith("python/") and not name.startswith(PACKAGES)]
-    _write(into / "unlisted-files.txt", [*UNLISTED_FILES, *scripts, *cpython])
+    _write(into / "unlisted-files.txt", [*UNLISTED_FILES, *scripts, *_unlisted_python(files)])
     _write(into / "unlisted-packages.txt", UNLISTED_PACKAGES.split())
+
+
+def _unlisted_python(files: Iterable[str]) -> list[str]:
+    """The files of CPython in an installation without a manifest, given the files of the current bundle."""
+    names = [name for name in files if name.startswith("python/") and not name.startswith(PACKAGES) and not name.endswith(".pyc")]
+    names += [f"python/{name}" for name in UNLISTED_PYTHON_FILES.split()]
+    modules = [PurePosixPath(name) for name in names if name.endswith(".py")]
+    return [*names, *(f"{module.parent}/__pycache__/{module.stem}.cpython-313.pyc" for module in modules)]
 
 
 def _write(path: Path, names: Iterable[str]) -> None:

@@ -21,6 +21,8 @@ NEW: Final = dict.fromkeys((*COMMON, "bin/kafka-newer.sh"), "new")
 UNLISTED: Final = {
     **OLD,
     "uninstall.exe": "old",
+    "python/python313.dll": "old",
+    "python/Lib/__pycache__/os.cpython-313.pyc": "old",
     "licenses/lark/LICENSE": "old",
     f"{PACKAGES}lark-1.0.dist-info/licenses/LICENSE": "old",
     f"{PACKAGES}lark-1.0.dist-info/RECORD": "lark/parsers/earley.py,sha256=0,3\nlark-1.0.dist-info/licenses/LICENSE,,\n"
