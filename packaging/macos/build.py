@@ -1,14 +1,16 @@
-"""Builds the macOS applications for Apple silicon and Intel. They are packaged as archives, because a disk image with a custom layout can
-only be created on macOS.
+"""Builds the macOS applications for Apple silicon and Intel. They are packaged as ZIP files. The release workflow adds the disk images,
+which need macOS.
 
-Every arm64 binary already has an ad hoc signature from its upstream build. If ``codesign`` (macOS) or ``rcodesign`` is installed, the
+Every arm64 binary already has an ad hoc signature from its linker. If ``codesign`` (macOS) or ``rcodesign`` is installed, the
 application as a whole is also signed. ``KAFKALAB_SIGNING_IDENTITY`` sets the identity for ``codesign``.
 """
 
 from __future__ import annotations
 
 import os
+import plistlib
 import shutil
+import sys
 import zipfile
 from pathlib import Path
 from typing import Final
@@ -23,6 +25,7 @@ from macos import thin
 from kafkalab.tools.launchers import write_launchers
 
 HERE: Final = Path(__file__).resolve().parent
+ZIG_ARCHITECTURES: Final = {"arm64": "aarch64", "x86_64": "x86_64"}
 
 
 def build(dist: Path) -> list[Path]:
@@ -45,20 +48,31 @@ def _build_for(architecture: str, target: bundle.Target, dist: Path) -> Path:
     (python / "lib").rename(contents / "lib")
     shutil.rmtree(python)
     (target.folder / "licenses").rename(resources / "licenses")
-    _write(programs / "KafkaLab", (HERE / "launcher.sh").read_text(encoding="utf-8").replace('PYTHON"', f'{interpreter.name}"'))
+    _compile_launcher(architecture, interpreter.name, programs / "KafkaLab")
     write_launchers(resources / "bin", program="../../MacOS/KafkaLab", windows=False)
     icons.icns(resources / "kafkalab.icns").with_suffix(".png").unlink()
     libraries.require_all(application, from_system=libraries.FROM_MACOS)
     _check_binaries(application, architecture)
     text = (HERE / "Info.plist").read_text(encoding="utf-8").replace("VERSION", bundle.version()).replace("MINIMUM", bundle.OLDEST_MACOS)
     (contents / "Info.plist").write_text(text.replace("ARCHITECTURE", architecture), encoding="utf-8")
+    _check_main_executable(contents)
     _sign(application)
     return _make_archive(application, dist / f"KafkaLab-{bundle.version()}-{target.name}.zip")
 
 
-def _write(path: Path, text: str) -> None:
-    path.write_text(text, encoding="utf-8")
-    path.chmod(0o755)
+def _compile_launcher(architecture: str, interpreter: str, path: Path) -> None:
+    """Zig's C compiler includes the headers and library stubs of macOS, so this needs no Apple SDK."""
+    target = f"{ZIG_ARCHITECTURES[architecture]}-macos.{bundle.OLDEST_MACOS}"
+    # codesign needs room in the header to add a signature to the Intel binary.
+    options = ("-O2", "-s", "-Wall", "-Wextra", "-Werror", "-Wl,-headerpad,0x1000", f'-DPYTHON="{interpreter}"')
+    bundle.run(sys.executable, "-m", "ziglang", "cc", "-target", target, *options, "-o", path, HERE / "launcher.c")
+
+
+def _check_main_executable(contents: Path) -> None:
+    name = plistlib.loads((contents / "Info.plist").read_bytes())["CFBundleExecutable"]
+    path = contents / "MacOS" / name
+    if not path.read_bytes().startswith(thin.MAGIC) or not os.access(path, os.X_OK):
+        raise SystemExit(f"{name} is not a native executable, so macOS would not ask for access to the user's folders.")
 
 
 def _check_binaries(application: Path, architecture: str) -> None:

@@ -100,10 +100,9 @@ def test_the_debian_package_replaces_no_link_that_the_user_made(tmp_path: Path, 
     assert (ended.returncode, str(link) in ended.stderr) == (status, bool(status))
 
 
-@pytest.mark.parametrize(("launcher", "python"), [("linux/kafkalab.sh", "python/bin/PYTHON"), thorough("macos/launcher.sh", "PYTHON")])
-def test_the_command_of_an_installed_exec_keeps_the_variables_of_its_python(tmp_path: Path, launcher: str, python: str) -> None:
-    program = write(tmp_path / "kafkalab", (ROOT / "packaging" / launcher).read_text(encoding="utf-8"))
-    write(tmp_path / python, f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
+def test_the_command_of_an_installed_exec_keeps_the_variables_of_its_python(tmp_path: Path) -> None:
+    program = write(tmp_path / "kafkalab", (LINUX / "kafkalab.sh").read_text(encoding="utf-8"))
+    write(tmp_path / "python" / "bin" / "PYTHON", f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
     shutil.copy(LINUX / "start.py", tmp_path)
     # Either variable would break a node's process.
     theirs = {"PYTHONPATH": str(write(tmp_path / "theirs" / "asyncio.py", "raise SystemExit(9)").parent), "PYTHONHOME": "/nowhere"}
