@@ -1,16 +1,7 @@
 # Builds the installers, tests them on Windows, macOS and Ubuntu, and attaches them and the wheels to tagged releases.
-# A tag publishes only if it matches the version and the tests pass. It also publishes the container image and the manual.
-# For the manual, choose GitHub Actions as the source of Pages, and allow tags in the environment "github-pages".
-# For kafkalab-headless on PyPI, add this workflow as a trusted publisher with the environment "pypi", and set the repository variable
-# PUBLISH_TO_PYPI to true. The name "kafkalab" on PyPI belongs to someone else.
+# A tag publishes only if it matches the version and the Linux tests pass. It also publishes the container image and the manual.
 # A platform whose installer fails is left out of the release. To add it later, re-run the failed jobs.
-# Signing is optional. It needs these secrets:
-#   WINDOWS_CERTIFICATE           a code signing certificate with its key (.pfx), in Base64
-#   WINDOWS_CERTIFICATE_PASSWORD
-#   MACOS_CERTIFICATE             a "Developer ID Application" certificate with its key (.p12), in Base64
-#   MACOS_CERTIFICATE_PASSWORD
-#   MACOS_SIGNING_IDENTITY        its name
-#   MACOS_NOTARY_APPLE_ID, MACOS_NOTARY_PASSWORD, MACOS_NOTARY_TEAM_ID
+# "Releasing" in CONTRIBUTING.md lists the repository's settings, and the optional secrets for signing.
 name: Installers
 
 on:
@@ -45,6 +36,7 @@ jobs:
       matrix:
         platform: [windows, macos, linux]
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     container: debian:12  # the oldest system that the Linux packages support
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make python3 python3-venv
@@ -53,13 +45,17 @@ jobs:
         # KafkaLab.exe, kafkalab.exe and the uninstaller are signed before packaging, and the installer afterwards.
         env:
           PLATFORM: ${{ matrix.platform }}
-          WINDOWS_CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
-          KAFKALAB_WINDOWS_PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+          KAFKALAB_SIGN_STORETYPE: ${{ secrets.WINDOWS_SIGN_STORETYPE }}
+          KAFKALAB_SIGN_KEYSTORE: ${{ secrets.WINDOWS_SIGN_KEYSTORE }}
+          KAFKALAB_SIGN_STOREPASS: ${{ secrets.WINDOWS_SIGN_STOREPASS }}
+          KAFKALAB_SIGN_ALIAS: ${{ secrets.WINDOWS_SIGN_ALIAS }}
+          KAFKALAB_SIGN_KEYPASS: ${{ secrets.WINDOWS_SIGN_KEYPASS }}
+          CERTIFICATE_CHAIN: ${{ secrets.WINDOWS_SIGN_CERTIFICATE_CHAIN }}
           KAFKALAB_TIMESTAMP_URL: http://timestamp.digicert.com
         run: |
-          if [ -n "$WINDOWS_CERTIFICATE" ]; then
-            export KAFKALAB_WINDOWS_CERTIFICATE="$RUNNER_TEMP/certificate.pfx"
-            echo "$WINDOWS_CERTIFICATE" | base64 --decode > "$KAFKALAB_WINDOWS_CERTIFICATE"
+          if [ -n "$CERTIFICATE_CHAIN" ]; then
+            export KAFKALAB_SIGN_CERTFILE="$RUNNER_TEMP/chain.pem"
+            echo "$CERTIFICATE_CHAIN" > "$KAFKALAB_SIGN_CERTFILE"
           fi
           make installers ARGS="$PLATFORM"
       - uses: actions/upload-artifact@v7
@@ -67,6 +63,7 @@ jobs:
 
   wheels:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - run: make wheels
@@ -84,6 +81,7 @@ jobs:
     needs: make
     if: ${{ !cancelled() }}  # Runs even if another platform could not be built.
     runs-on: windows-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
@@ -117,6 +115,7 @@ jobs:
           - { architecture: arm64, runner: macos-15 }
           - { architecture: x64, runner: macos-15-intel }
     runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90  # Notarization can be slow.
     env:
       ARCHITECTURE: ${{ matrix.architecture }}
       MACOS_CERTIFICATE: ${{ secrets.MACOS_CERTIFICATE }}
@@ -160,29 +159,54 @@ jobs:
           # Signing the bundle signs its main executable, and requires that all other code is signed already.
           sign KafkaLab.app/Contents/MacOS/python3*
           sign KafkaLab.app
-      - run: python3 packaging/try_program.py KafkaLab.app/Contents/MacOS/KafkaLab
-      - run: python3 packaging/try_program.py --window KafkaLab.app/Contents/MacOS/KafkaLab
-      - run: python packaging/try_clients.py KafkaLab.app/Contents/MacOS/KafkaLab
-      - name: Pack
+      - name: Try the commands through a link
+        run: |
+          ln -s "$PWD/KafkaLab.app/Contents/MacOS/KafkaLab" "$RUNNER_TEMP/kafkalab"
+          python3 packaging/try_program.py "$RUNNER_TEMP/kafkalab"
+          python packaging/try_clients.py "$RUNNER_TEMP/kafkalab"
+      - name: Start the app as Finder does, and quit it
+        timeout-minutes: 5
+        run: |
+          python3 packaging/try_program.py --window open -n -W "$PWD/KafkaLab.app" --args
+          # The launcher is still Python's parent, and ends only after it.
+          launcher=$(pgrep -P 1 -f "$PWD/KafkaLab.app/Contents/MacOS/KafkaLab")
+          kill "$launcher"
+          while kill -0 "$launcher" 2> /dev/null; do sleep 1; done
+      # After the trials, this also shows that the app writes nothing into its bundle.
+      - run: codesign --verify --deep --strict --verbose=2 KafkaLab.app
+      - name: Notarize and pack
         run: |
           archive=$(ls dist/*-macos-"$ARCHITECTURE".zip)
-          rm "$archive"
-          ditto -c -k --keepParent KafkaLab.app "$archive"
-      - name: Notarize
-        if: env.MACOS_NOTARY_APPLE_ID != ''
-        run: |
-          archive=$(ls dist/*-macos-"$ARCHITECTURE".zip)
-          xcrun notarytool submit "$archive" --wait --apple-id "$MACOS_NOTARY_APPLE_ID" --password "$MACOS_NOTARY_PASSWORD" --team-id "$MACOS_NOTARY_TEAM_ID"
-          xcrun stapler staple KafkaLab.app
-          rm "$archive"
-          ditto -c -k --keepParent KafkaLab.app "$archive"
+          image="${archive%.zip}.dmg"
+          pack() { rm "$archive" && ditto -c -k --keepParent KafkaLab.app "$archive"; }
+          notarize() {
+            xcrun notarytool submit "$1" --wait --apple-id "$MACOS_NOTARY_APPLE_ID" --password "$MACOS_NOTARY_PASSWORD" --team-id "$MACOS_NOTARY_TEAM_ID"
+            xcrun stapler staple "$2"
+          }
+          pack
+          if [ -n "$MACOS_NOTARY_APPLE_ID" ]; then
+            notarize "$archive" KafkaLab.app
+            pack
+          fi
+          mkdir volume
+          ditto KafkaLab.app volume/KafkaLab.app
+          ln -s /Applications volume/Applications
+          # On hosted runners, hdiutil sometimes fails with "Resource busy".
+          create() { hdiutil create -ov -volname KafkaLab -srcfolder volume -fs HFS+ -format ULMO "$image"; }
+          create || { sleep 10 && create; } || { sleep 30 && create; }
+          if [ -n "$MACOS_NOTARY_APPLE_ID" ]; then
+            codesign --sign "$MACOS_SIGNING_IDENTITY" --timestamp "$image"
+            notarize "$image" "$image"
+          fi
+          hdiutil verify "$image"
       - uses: actions/upload-artifact@v7
-        with: { name: "tested-macos-${{ matrix.architecture }}", path: "dist/*-macos-${{ matrix.architecture }}.zip", if-no-files-found: error, overwrite: true }
+        with: { name: "tested-macos-${{ matrix.architecture }}", path: "dist/*-macos-${{ matrix.architecture }}.*", if-no-files-found: error, overwrite: true }
 
   linux:
     needs: make
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     env:
       DEBIAN_FRONTEND: noninteractive
     container: ubuntu:22.04  # the oldest Ubuntu that the package supports
