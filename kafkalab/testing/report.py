@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.applications.evidence.relevance import stack_sentence
 from kafkalab.analysis.error_catalog import is_normal
+from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.analysis.ranking import worst_first
 from kafkalab.engine.common.texts import abridged, counted, one_line
@@ -33,8 +34,15 @@ STDERR: Final = 2
 
 def finding_lines(findings: Sequence[Finding]) -> list[str]:
     """Format the most urgent findings (detected client problems), one per line."""
-    more = len(findings) - FINDINGS_MAX
-    return [*map(str, findings[:FINDINGS_MAX]), *([f"and {more} more findings"] if more > 0 else [])]
+    causes = {(finding.kind, finding.application, finding.topic) for finding in findings}
+    lines = []
+    for finding in findings[:FINDINGS_MAX]:
+        # Two findings with one cause need only one piece of advice.
+        is_joined = (explains(finding.kind).joins, finding.application, finding.topic) in causes
+        lines.append(str(replace(finding, advice="") if is_joined else finding))
+    if (more := len(findings) - FINDINGS_MAX) > 0:
+        lines.append(f"and {more} more findings")
+    return lines
 
 
 def has_connected(summaries: Sequence[ApplicationSummary]) -> bool:

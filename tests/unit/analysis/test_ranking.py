@@ -287,3 +287,10 @@ REPLICAS = finding("rejected-request", error="NOT_ENOUGH_REPLICAS")
 )
 def test_young_doubts_and_the_symptoms_of_an_outage_are_not_listed(problem, age_ms, outage, expected):
     assert ranking.is_listed(problem, age_ms, outage) is expected
+
+
+@pytest.mark.parametrize(("topic", "times"), [("orders", 1), ("payments", 2)])
+def test_a_summary_gives_advice_once_for_one_cause(topic, times):
+    cause = finding("timestamps-in-seconds", topic="orders", advice="Fix it.")
+    expiry = finding("expired-on-arrival", severity="hint", topic=topic, advice="Fix it.")
+    assert "\n".join(application_lines([summary()], [cause, expiry])).count("Fix it.") == times
