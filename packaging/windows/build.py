@@ -63,8 +63,8 @@ def _make_launchers(work: Path) -> None:
     folder = bundle.WINDOWS.folder
     (folder / "bin").mkdir()
     common = ("-O2", "-s", "-municode", "-Wall", f'-DPYTHON_DLL=L"{bundle.WINDOWS_PYTHON_DLL}"', HERE / "launcher.c", resources)
-    bundle.run(GCC, "-mwindows", "-DWINDOWED", '-DHOME=L""', *common, "-o", folder / "KafkaLab.exe")
-    bundle.run(GCC, '-DHOME=L"..\\\\"', *common, "-o", folder / "bin" / "kafkalab.exe")
+    bundle.run(GCC, "-mwindows", "-DWINDOWED", *common, "-o", folder / "KafkaLab.exe")
+    bundle.run(GCC, *common, "-o", folder / "bin" / "kafkalab.exe")
     if sign.is_wanted():
         sign.sign(folder / "KafkaLab.exe", folder / "bin" / "kafkalab.exe")
     write_launchers(folder / "bin", program="kafkalab.exe", windows=True)

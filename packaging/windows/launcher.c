@@ -2,7 +2,7 @@
  *
  * Built twice: KafkaLab.exe has no console, bin\kafkalab.exe has one. Both load python\python3XX.dll themselves, so that
  * KafkaLab is one process with its own name and icon. sys.executable is set to python\python.exe, which runs the child
- * processes. HOME is the parent of the python directory, relative to the executable.
+ * processes.
  */
 #include <stdio.h>
 #include <windows.h>
@@ -28,8 +28,13 @@ static int start(int argc, wchar_t **argv) {
     DWORD length = GetModuleFileNameW(NULL, home, sizeof home / sizeof *home - 64);
     if (!length || length >= sizeof home / sizeof *home - 64) return fail(L"Could not determine the installation directory.", L"");
     *wcsrchr(home, L'\\') = 0;
-    wcscat(home, L"\\" HOME L"python");
-    SetDllDirectoryW(home);
+#ifndef WINDOWED
+    *wcsrchr(home, L'\\') = 0; /* Leave bin. */
+#endif
+    wcscat(home, L"\\python");
+    /* Extension modules need the C++ runtime that is beside python.exe. Unlike SetDllDirectoryW, this call does not affect the
+     * programs that KafkaLab starts. */
+    if (!AddDllDirectory(home)) return fail(L"A required directory is missing:", home);
     swprintf(file, sizeof file / sizeof *file, L"%ls\\" PYTHON_DLL, home);
     HMODULE python = LoadLibraryExW(file, NULL, LOAD_WITH_ALTERED_SEARCH_PATH);
     if (!python) return fail(L"A required file is missing or damaged:", file);
