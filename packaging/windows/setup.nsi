@@ -16,6 +16,7 @@ Target amd64-unicode
 !include FileFunc.nsh
 !include Sections.nsh
 !include TextFunc.nsh
+!include WinMessages.nsh
 !include WordFunc.nsh
 !include x64.nsh
 
@@ -23,6 +24,9 @@ Target amd64-unicode
 !define SUFFIX_KEY "Software\Classes\.kafkalab"
 !define FILE_TYPE "KafkaLab.Recording"
 !define TYPE_KEY "Software\Classes\${FILE_TYPE}"
+; Has a value for each directory that an installer has added to PATH.
+!define OWN_KEY "Software\KafkaLab"
+!define PATH_KEY "${OWN_KEY}\AddedToPath"
 !define LIST "kafkalab-files.txt"
 !define STAGE "kafkalab-setup.tmp"
 !define PACKAGES "python\Lib\site-packages"
@@ -31,6 +35,9 @@ Target amd64-unicode
 !define EXIT_NOT_WRITTEN 4
 !define EXIT_FOREIGN_FOLDER 5
 !define EXIT_CLUSTERS_LEFT 6
+!define EXIT_PATH_UNCHANGED 7
+; The exit status of user_path.py if PATH is already as requested.
+!define NOTHING_TO_DO 10
 
 Var HasMadeFolder
 
@@ -50,10 +57,12 @@ VIAddVersionKey LegalCopyright "Apache License 2.0"
 
 !define MUI_ICON "${ICON}"
 !define MUI_UNICON "${ICON}"
+!define MUI_COMPONENTSPAGE_NODESC
 !define MUI_FINISHPAGE_RUN "$INSTDIR\KafkaLab.exe"
 !define MUI_FINISHPAGE_RUN_TEXT "Start KafkaLab"
 !insertmacro MUI_PAGE_WELCOME
 !insertmacro MUI_PAGE_LICENSE "${BUNDLE}\licenses\kafkalab\LICENSE"
+!insertmacro MUI_PAGE_COMPONENTS
 !define MUI_PAGE_CUSTOMFUNCTION_LEAVE RefuseForeignFolder
 !insertmacro MUI_PAGE_DIRECTORY
 !insertmacro MUI_PAGE_INSTFILES
@@ -90,14 +99,6 @@ VIAddVersionKey LegalCopyright "Apache License 2.0"
 !macroend
 !insertmacro RefuseWhileRunning ""
 !insertmacro RefuseWhileRunning "un."
-
-Function .onInit
-  ${IfNot} ${RunningX64}
-    MessageBox MB_ICONSTOP "KafkaLab requires 64-bit Windows 10 or 11." /SD IDOK
-    SetErrorLevel 2
-    Abort
-  ${EndIf}
-FunctionEnd
 
 ; Calls a function with each line of a file in $R1. The function must preserve $R0.
 !macro ForEachLine file function
@@ -222,6 +223,36 @@ Function ListUnlisted
   ${IfThen} ${Errors} ${|} Call FailUnwritten ${|}
 FunctionEnd
 
+; --- the user's PATH ---
+
+; Runs user_path.py, and sets $0 to its exit status. NSIS must never read PATH itself, because it truncates long strings.
+!macro EditPath action
+  InitPluginsDir
+  File "/oname=$PLUGINSDIR\user_path.py" "${__FILEDIR__}\user_path.py"
+  nsExec::ExecToLog '"$INSTDIR\python\python.exe" -I -B "$PLUGINSDIR\user_path.py" ${action} "$INSTDIR\bin"'
+  Pop $0
+  ${If} $0 == 0
+    SendMessage ${HWND_BROADCAST} ${WM_SETTINGCHANGE} 0 "STR:Environment" /TIMEOUT=2000
+  ${ElseIf} $0 != ${NOTHING_TO_DO}
+    SetErrorLevel ${EXIT_PATH_UNCHANGED}
+    MessageBox MB_ICONEXCLAMATION "Your PATH could not be changed. You can ${action} this entry yourself:$\n$\n$INSTDIR\bin" /SD IDOK
+  ${EndIf}
+!macroend
+
+; An entry that the user has added stays.
+!macro RemoveFromPath un
+  Function ${un}RemoveFromPath
+    ReadRegStr $0 HKCU "${PATH_KEY}" "$INSTDIR\bin"
+    ${IfThen} $0 == "" ${|} Return ${|}
+    !insertmacro EditPath remove
+    DeleteRegValue HKCU "${PATH_KEY}" "$INSTDIR\bin"
+    DeleteRegKey /ifempty HKCU "${PATH_KEY}"
+    DeleteRegKey /ifempty HKCU "${OWN_KEY}"
+  FunctionEnd
+!macroend
+!insertmacro RemoveFromPath ""
+!insertmacro RemoveFromPath "un."
+
 ; --- the installer ---
 
 Function RemoveStagedFile
@@ -291,6 +322,7 @@ Function .onInstFailed
 FunctionEnd
 
 Section "KafkaLab"
+  SectionIn RO
   InitPluginsDir
   Call RefuseForeignFolder
   Call RefuseWhileRunning
@@ -341,6 +373,40 @@ Section "KafkaLab"
   WriteRegDWORD HKCU "${KEY}" "EstimatedSize" $0
 SectionEnd
 
+Section /o "Add kafkalab and Kafka's tools to PATH" PATH_SECTION
+  !insertmacro EditPath add
+  ${IfThen} $0 == 0 ${|} WriteRegStr HKCU "${PATH_KEY}" "$INSTDIR\bin" "yes" ${|}
+  DeleteRegValue HKCU "${KEY}" "PathDeclined"
+SectionEnd
+
+; A silent update leaves PATH as it is.
+Section "-Decline PATH"
+  ${IfNot} ${Silent}
+  ${AndIfNot} ${SectionIsSelected} ${PATH_SECTION}
+    Call RemoveFromPath
+    WriteRegStr HKCU "${KEY}" "PathDeclined" "yes"
+  ${EndIf}
+SectionEnd
+
+Function .onInit
+  ${IfNot} ${RunningX64}
+    MessageBox MB_ICONSTOP "KafkaLab requires 64-bit Windows 10 or 11." /SD IDOK
+    SetErrorLevel 2
+    Abort
+  ${EndIf}
+  ${GetParameters} $0
+  ClearErrors
+  ${GetOptions} $0 "/ADDTOPATH" $1
+  ${IfNot} ${Errors}
+    !insertmacro SelectSection ${PATH_SECTION}
+  ${ElseIfNot} ${Silent}
+    ReadRegStr $0 HKCU "${KEY}" "PathDeclined"
+    ${If} $0 == ""
+      !insertmacro SelectSection ${PATH_SECTION}
+    ${EndIf}
+  ${EndIf}
+FunctionEnd
+
 ; --- the uninstaller ---
 
 Section "un.KafkaLab"
@@ -351,6 +417,7 @@ Section "un.KafkaLab"
   ${EndIf}
   Call un.RefuseWhileRunning
   SetOutPath "$TEMP"
+  Call un.RemoveFromPath
   Call un.DeleteClustersIfAsked
   !insertmacro ForEachLine "$INSTDIR\${LIST}" un.RemoveFile
   Delete "$INSTDIR\${LIST}"
