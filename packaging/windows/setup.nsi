@@ -353,6 +353,8 @@ Section "KafkaLab"
   Call MoveAllIn
   SetDetailsPrint both
 
+  ; The shortcut's working directory is the one that the app suggests for the user's programs.
+  SetOutPath "$PROFILE"
   CreateShortCut "$SMPROGRAMS\KafkaLab.lnk" "$INSTDIR\KafkaLab.exe"
   WriteRegStr HKCU "${SUFFIX_KEY}" "" "${FILE_TYPE}"
   WriteRegStr HKCU "${TYPE_KEY}" "" "KafkaLab recording"
