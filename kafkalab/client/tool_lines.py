@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 import shlex
 import sys
 from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 
+from kafkalab.client import powershell
 from kafkalab.client.resets import Target
 
 
@@ -15,14 +15,15 @@ def command_line(words: Sequence[str], bootstrap: str, platform: str = sys.platf
     """Format a command line for the platform's shell. The bootstrap address comes last, so that the other options stay visible if the UI
     truncates the line.
     """
-    return " ".join(_quoted(word, platform) for word in (*words, "--bootstrap-server", bootstrap.partition(",")[0]))
+    tool, *options = words
+    # The Debian package and the links on macOS put only the names with .sh on PATH.
+    call = [f"{tool}.sh", *options, "--bootstrap-server", bootstrap.partition(",")[0]]
+    return powershell.command(call) if platform == "win32" else shlex.join(call)
 
 
-def _quoted(word: str, platform: str) -> str:
-    if platform != "win32":
-        return shlex.quote(word)
-    # Also quote arguments that contain commas or equals signs, because batch files treat those characters as separators.
-    return word if re.fullmatch(r"[\w.:\\/-]+", word) else '"' + word.replace('"', '""') + '"'
+def posix_line(words: Sequence[str], bootstrap: str) -> str:
+    """Format a command line for a POSIX shell, on any platform."""
+    return command_line(words, bootstrap, "linux")
 
 
 def alter_setting(topic: str | None, name: str, value: str | None) -> list[str]:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any, Final, NamedTuple
 
-from kafkalab.client.tool_lines import command_line
+from kafkalab.client.tool_lines import posix_line
 from kafkalab.lab.command import Call
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.manual_orders import MANUAL_ORDERS
@@ -65,7 +65,7 @@ def client_code(call: Call, facts: Facts) -> ClientCode:
     changes = {name: value for name, value in (values.get("settings") or {}).items() if name in SETTINGS[spec.kind]}
     spec = replace(spec, values={name: value for name, value in {**spec.values, **changes}.items() if value is not None})
     if spec.is_shared:
-        return ClientCode(command_line(["kafka-console-share-consumer", "--topic", spec.topic, "--group", spec.text("group.id")], address))
+        return ClientCode(posix_line(["kafka-console-share-consumer", "--topic", spec.topic, "--group", spec.text("group.id")], address))
     if spec.number("transaction_records") if spec.kind == "producer" else spec.text("copy_to"):
         return ClientCode()
     settings = {name: value for name, value in spec.client_settings().items() if name in (*_ALWAYS_SHOWN, *spec.values)}
@@ -112,7 +112,7 @@ def _producer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> C
         "    producer.poll(0)",
         "producer.flush()",
     ]
-    tool = command_line(["kafka-producer-perf-test", "--topic", spec.topic, *numbers, *_properties(settings)], address)
+    tool = posix_line(["kafka-producer-perf-test", "--topic", spec.topic, *numbers, *_properties(settings)], address)
     return ClientCode(tool, "\n".join(["import time", *_preamble("Producer", address, settings), *loop]))
 
 
@@ -129,7 +129,7 @@ def _consumer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> C
     # Omit enable.auto.commit, because kafka-console-consumer supports only auto-commit.
     properties = _properties({name: value for name, value in settings.items() if name != "enable.auto.commit"})
     words = ["kafka-console-consumer", "--topic", spec.topic, *(["--max-messages", str(count)] if count else []), *properties]
-    return ClientCode(command_line(words, address), "\n".join([*_preamble("Consumer", address, settings), *loop]))
+    return ClientCode(posix_line(words, address), "\n".join([*_preamble("Consumer", address, settings), *loop]))
 
 
 def _write(values: Mapping[str, Any], address: str) -> ClientCode:
@@ -150,4 +150,4 @@ def _write(values: Mapping[str, Any], address: str) -> ClientCode:
     words = ["kafka-console-producer", "--topic", topic]
     words += ["--reader-property", "parse.key=true", "--reader-property", "key.separator=:"] if has_key else []
     typed = b":".join(part for part in (records[0].key, records[0].value) if part is not None).decode(errors="replace")
-    return ClientCode(f"# Type {count} {'line' if count == 1 else 'lines'} such as {typed!r}.\n{command_line(words, address)}", python)
+    return ClientCode(f"# Type {count} {'line' if count == 1 else 'lines'} such as {typed!r}.\n{posix_line(words, address)}", python)

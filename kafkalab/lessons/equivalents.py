@@ -20,7 +20,7 @@ ORDER_COMMENT: Final = "# KafkaLab command: "
 
 
 def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[str, str]:
-    """Return the equivalent shell commands and Python code. If a lesson command has no direct CLI equivalent, its original text is
+    """Return the equivalent POSIX shell commands and Python code. If a lesson command has no direct CLI equivalent, its original text is
     included.
     """
     tools, python = [], []
@@ -30,7 +30,7 @@ def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[st
                 continue
             call, comment = order.call(situation), ORDER_COMMENT + one_line(order.text(situation))
             if call.name in COMMANDS:
-                tools += [tool_lines.command_line(words, situation.now.snapshot.bootstrap_servers) for words in _tools(call)] or [comment]
+                tools += [tool_lines.posix_line(words, situation.now.snapshot.bootstrap_servers) for words in _tools(call)] or [comment]
                 python.append(call.python)
             else:
                 code = ClientCode() if call.name in FILE_ORDERS else client_code(call, situation.now)

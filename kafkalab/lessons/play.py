@@ -32,6 +32,7 @@ from kafkalab.lessons.orders import ClearFindingsOrder, CommandOrder, LessonOrde
 from kafkalab.lessons.quantities import Value
 from kafkalab.lessons.readings import Situation, as_text, read_reading, read_words
 from kafkalab.lessons.remarks import NOT_REACHED, OVERDUE, OrderFailed, explain, remark_on
+from kafkalab.lessons.shell_scripts import for_platform
 from kafkalab.lessons.stage import LessonStage
 from kafkalab.lessons.text import plain
 from kafkalab.lessons.view import LessonView, Phase, StepView
@@ -408,7 +409,7 @@ class LessonPlay:
             can_do=bool(step.do) and not step.question,
             can_test=bool(step.test),
             can_go_on=not step.until and not step.question,
-            tools=tools if step.tools is None else step.tools.fill(situation),
+            tools=for_platform(tools if step.tools is None else step.tools.fill(situation)),
             python=python if step.python is None else step.python.fill(situation),
         )
 

@@ -1,6 +1,7 @@
 """Tests for the lesson state machine and checker, on a cluster whose state the test sets."""
 
 import queue
+import sys
 import threading
 from types import SimpleNamespace
 
@@ -243,8 +244,9 @@ def test_lesson_text_is_treated_literally(begin):
 def test_cli_commands_for_an_action_are_derived_unless_specified(begin):
     step = "## Create\n~~~\ndo: create-topic a.b 2 retention.ms=5\ndo: kill 1\nuntil: partitions a.b = 2\n~~~\n"
     view = begin(step + '```python\nprint({"at": "{bootstrap}"}, f"{other}")\n```').view.step
-    assert view.tools.replace('"', "").splitlines() == [
-        "kafka-topics --create --topic a.b --partitions 2 --config retention.ms=5 --bootstrap-server 127.0.0.1:1",
+    tool = "kafka-topics" if sys.platform == "win32" else "kafka-topics.sh"
+    assert view.tools.splitlines() == [
+        f"{tool} --create --topic a.b --partitions 2 --config retention.ms=5 --bootstrap-server 127.0.0.1:1",
         "# KafkaLab command: kill 1",
     ]
     assert view.python == 'print({"at": "127.0.0.1:1"}, f"{other}")'

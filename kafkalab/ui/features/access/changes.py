@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.acls import WILDCARD, Acl, PatternType, Permission, ResourceType
@@ -41,7 +40,7 @@ class AclChange(NamedTuple):
     def tool(self) -> list[str]:
         """The equivalent Kafka CLI command."""
         acl, side = self.acl, self.acl.permission_type.name.lower()
-        words = ["kafka-acls.bat" if sys.platform == "win32" else "kafka-acls.sh", "--add" if self.adds else "--remove"]
+        words = ["kafka-acls", "--add" if self.adds else "--remove"]
         words += [f"--{side}-principal", acl.principal, "--operation", acl.operation.word]
         option = _OPTIONS.get(acl.resource_type, "--" + acl.resource_type.name.lower().replace("_", "-"))
         if acl.resource_type is ResourceType.CLUSTER:

@@ -92,9 +92,10 @@ def test_wrong_files(tmp_path: Path, data: bytes, message: str) -> None:
 
 def test_lines_are_quoted_for_the_shell() -> None:
     words = alter_setting("orders", "cleanup.policy", "compact,delete")
-    start = "kafka-configs --alter --topic orders --add-config"
-    assert command_line(words, "a:1,b:2", "linux") == f"{start} 'cleanup.policy=[compact,delete]' --bootstrap-server a:1"
-    assert command_line(words, "a:1", "win32") == f'{start} "cleanup.policy=[compact,delete]" --bootstrap-server a:1'
+    options = "--alter --topic orders --add-config 'cleanup.policy=[compact,delete]' --bootstrap-server a:1"
+    assert command_line(words, "a:1,b:2", "linux") == f"kafka-configs.sh {options}"
+    assert command_line(words, "a:1", "win32") == f"kafka-configs {options}"
+    assert command_line(["kafka-groups", "$it's"], "a:1", "win32") == "kafka-groups '$it''s' --bootstrap-server a:1"
     assert reset_offsets("g", Target("time", 1500), "orders", [1])[5:8] == ["orders:1", "--to-datetime", "1970-01-01T00:00:01.500Z"]
 
 
