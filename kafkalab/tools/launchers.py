@@ -29,10 +29,12 @@ def write_launchers(folder: Path, *, program: str | None = None, windows: bool =
     ``windows/``.
 
     :param program: the path of ``kafkalab`` relative to ``folder``, with forward slashes. Pass this if the launchers may be moved together
-        with the installation.
+        with the installation. Except for Windows, where ``kafkalab.exe`` is in the same directory, a ``kafkalab`` script is then added.
     :raises FileExistsError: if a target file exists and is not a KafkaLab launcher. In that case, no files are written.
     """
     scripts = {folder / path: text for name in TOOLS for path, text in _scripts(script_of(name), program, windows)}
+    if program is not None and not windows:
+        scripts[folder / "kafkalab"] = _shell_script(program)
     for path in scripts:
         if os.path.lexists(path) and _MARK.encode() not in path.read_bytes():
             raise FileExistsError(f"{path} exists and was not written by this command. Choose another directory.")
@@ -44,12 +46,16 @@ def write_launchers(folder: Path, *, program: str | None = None, windows: bool =
 
 
 def _scripts(stem: str, program: str | None, windows: bool) -> Iterator[tuple[str, str]]:
-    start = shlex.join(own_command()) if program is None else f'"$(dirname "$(readlink -f "$0")")"/{shlex.quote(program)}'
     for name in (f"{stem}.sh", stem):
-        yield name, f'#!/bin/sh\n# {_MARK}\nexec {start} {name} "$@"\n'
+        yield name, _shell_script(program, name)
     for below, up in (("", ""), ("windows/", "../")) if windows else ():
         words = [word.replace("%", "%%") for word in own_command()] if program is None else [f"%~dp0{up}{program}".replace("/", "\\")]
         yield f"{below}{stem}.bat", _batch_file(words[0], " ".join([*words[1:], f"{stem}.bat"]))
+
+
+def _shell_script(program: str | None, *arguments: str) -> str:
+    start = shlex.join(own_command()) if program is None else f'"$(dirname "$(readlink -f "$0")")"/{shlex.quote(program)}'
+    return f'#!/bin/sh\n# {_MARK}\nexec {" ".join([start, *arguments])} "$@"\n'
 
 
 def _batch_file(program: str, arguments: str) -> str:

@@ -41,6 +41,7 @@ def test_relative_launchers_move_with_their_program(tmp_path: Path) -> None:
     program.chmod(0o755)
     (tmp_path / "link").symlink_to((tmp_path / "old").rename(tmp_path / "new place") / "bin" / "kafka-acls")
     assert subprocess.check_output([tmp_path / "link", "--list"]) == b"kafka-acls --list\n"
+    assert subprocess.check_output([tmp_path / "new place" / "bin" / "kafkalab", "ps"]) == b"ps\n"
 
 
 @pytest.mark.parametrize(
