@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from PySide6.QtCore import QCoreApplication, QEvent, QObject
 
 PASSES_MAX = 40
@@ -17,6 +19,10 @@ class _LayoutRequests(QObject):
         if event.type() == QEvent.Type.LayoutRequest:
             self.receivers.add(f"{type(watched).__name__} in {type(watched.parent()).__name__}")
         return False
+
+
+LAPTOP_SIZE: Final = (1264, 624)
+"""The first size of the window on a 1920 x 1080 screen at 150%: 1280 x 720, less the taskbar, the title bar and the borders."""
 
 
 def unstable_layouts() -> list[str]:

@@ -188,6 +188,7 @@ def _script(arguments: argparse.Namespace, flaws: list[str], user: User) -> Step
         else:
             # The lesson window sizes itself to fit the screen, and the offscreen platform's screen is small.
             learner.lesson.window.resize(home.size())
+            learner.lesson.window.docks.resize()
             yield from learner.play(partial(look, entry.id))
 
 

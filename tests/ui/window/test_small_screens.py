@@ -13,14 +13,13 @@ from kafkalab import Lab
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.theme.translator import apply_language
 from tests.support.window.clipping import clipped_texts
-from tests.support.window.layouts import unstable_layouts
+from tests.support.window.layouts import LAPTOP_SIZE, unstable_layouts
 from tests.support.window.live_window import open_window
 from tests.support.window.schema_samples import register_versions, show_subject
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
-SIZES = ((1366, 768), (1280, 720))
-"""1280 x 720 is the effective size of a 1920 x 1080 screen at 150% scaling."""
+SIZES = ((1366, 768), (1280, 720), LAPTOP_SIZE)
 TABS_MAX = 6
 TOPIC = "com.example.shop.inventory.order-created.retry.v1"
 GROUP = "example-shop-inventory-service-projector"

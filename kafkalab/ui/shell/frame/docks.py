@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDockWidget, QMainWindow, QWidget
 
 from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.shell.frame.sidebar_section import WIDTH_MIN
 from kafkalab.ui.widgets.basic import DockTitle
 from kafkalab.ui.widgets.form import GUIDE_DOCK
 
@@ -18,6 +19,8 @@ TIMELINE: Final = translatable("Timeline")
 SIDEBAR_WIDTH: Final = 224
 INSPECTOR_WIDTH: Final = 300
 GUIDE_WIDTH: Final = 340
+GUIDED_PAGE_WIDTH: Final = 720
+"""The width that the Flow diagram needs to show its consumers without scrolling, with its scroll bar and the separators."""
 TIMELINE_HEIGHT: Final = 222
 LOW_TIMELINE_HEIGHT: Final = 174
 TALL_FROM: Final = 820
@@ -87,12 +90,19 @@ class Docks:
     def resize(self) -> None:
         """Restore the default dock sizes."""
         beside = [self._docks[SIDEBAR], self._docks[INSPECTOR]]
-        self._window.resizeDocks(beside, [SIDEBAR_WIDTH, INSPECTOR_WIDTH], Qt.Orientation.Horizontal)
+        self._window.resizeDocks(beside, [self._sidebar_width(), INSPECTOR_WIDTH], Qt.Orientation.Horizontal)
         self._window.resizeDocks(
             [self._docks[TIMELINE]],
             [TIMELINE_HEIGHT if self._window.height() >= TALL_FROM else LOW_TIMELINE_HEIGHT],
             Qt.Orientation.Vertical,
         )
+
+    def _sidebar_width(self) -> int:
+        """On a small screen, the sidebar gives way to the page between it and the lesson panel, down to its minimum width."""
+        if self.guide is None or (panel := self.guide.widget()) is None:
+            return SIDEBAR_WIDTH
+        spare = self._window.width() - panel.minimumWidth() - GUIDED_PAGE_WIDTH
+        return max(min(spare, SIDEBAR_WIDTH), WIDTH_MIN)
 
     def enlarge_timeline(self) -> None:
         """Restore the default dock positions and give the timeline two-fifths of the height."""

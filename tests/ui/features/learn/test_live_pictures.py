@@ -12,6 +12,7 @@ from kafkalab.lab.options import ClusterOptions
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.features.map.tour import Tour, TourStop
 from kafkalab.ui.theme.translator import apply_language
+from tests.support.window.layouts import LAPTOP_SIZE
 from tests.support.window.lesson_pictures import SMALL_CLUSTER, Learner, lasting, prepare_home
 from tests.support.window.lesson_sights import cut_diagrams
 from tests.support.window.whole_program import Steps, User, use_program
@@ -43,8 +44,8 @@ def test_each_stop_of_the_tour_fits(language: str, tmp_path: Path) -> None:
     use_program(ClusterOptions(brokers=3, controllers=3, port=0), tmp_path, script)
 
 
-@pytest.mark.parametrize("name", ["first-record", "offsets"])
-def test_each_step_shows_what_it_points_at(language: str, name: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("name", "size"), [("first-record", LAPTOP_SIZE), ("first-record", (1280, 720)), ("offsets", (1280, 720))])
+def test_each_step_shows_what_it_points_at(language: str, name: str, size: tuple[int, int], tmp_path: Path) -> None:
     def script(user: User) -> Steps:
         learner = Learner(user)
 
@@ -54,7 +55,9 @@ def test_each_step_shows_what_it_points_at(language: str, name: str, tmp_path: P
 
         yield user.sees("Default")
         yield from learner.start(find_lesson(name, language))
-        learner.lesson.window.resize(1280, 720)
+        learner.lesson.window.resize(*size)
+        # The offscreen platform's screen is so small that the sidebar has started at its minimum width.
+        learner.lesson.window.docks.resize()
         yield from learner.play(look)
 
     prepare_home(tmp_path, language=language)

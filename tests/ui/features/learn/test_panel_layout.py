@@ -21,6 +21,8 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.theme.translator import apply_language
 from kafkalab.ui.widgets.prose import Prose
 from tests.support.window.clicks import click
+from tests.support.window.layouts import LAPTOP_SIZE
+from tests.support.window.pictures import flow_of
 from tests.ui.features.learn.test_guide import button, guide_in, shown, text, view_of
 from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window
 
@@ -103,6 +105,18 @@ def test_every_step_fits_the_panel(
             if found := clipped(guide):
                 problems[entry.id, view.step.id, view.phase.name] = found
     assert (window.width(), window.height(), problems) == (1280, 720, {})
+
+
+def test_the_diagram_and_the_commands_fit_a_laptop(language: str, window: MainWindow, tmp_path: Path) -> None:
+    window.resize(*LAPTOP_SIZE)
+    guide, _ = guide_in(window, tmp_path)
+    guide.show_view(view_of(page=("flow", "orders"), tools="kafka-topics.sh --list"))
+    click(button(guide, "lesson.tools"))
+    assert clipped(guide) == []
+    view = flow_of(window).topic_page.view
+    assert view.isVisible()
+    assert view.across.maximum() == 0
+    assert window.size().toTuple() == LAPTOP_SIZE
 
 
 def test_the_check_notices_a_widget_that_is_too_wide(window: MainWindow, tmp_path: Path) -> None:
