@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from PySide6.QtCore import QEvent, QPoint, QPointF, QRect, QRectF, QSize, QSizeF, Qt, Signal
 from PySide6.QtGui import (
+    QAccessible,
     QContextMenuEvent,
     QCursor,
     QFocusEvent,
@@ -28,6 +29,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.theme.painter import Painter, is_vector, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme
+from kafkalab.ui.widgets.accessible_roles import set_accessible_role
 from kafkalab.ui.widgets.regions import HitRegion, HitRegions
 from kafkalab.ui.widgets.term_places import TermPainter, TermPlaces
 
@@ -55,6 +57,7 @@ class PaintedView(QWidget):
 
     def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
         super().__init__(parent)
+        set_accessible_role(self, QAccessible.Role.Chart)
         self.model = model
         self.theme: Theme = DARK
         self.regions = HitRegions()

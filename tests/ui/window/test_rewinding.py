@@ -9,6 +9,7 @@ from pathlib import Path
 import msgspec
 import pytest
 from PySide6.QtCore import QPoint, QSettings, Qt
+from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QAbstractButton, QApplication
 from pytestqt.qtbot import QtBot
 
@@ -78,6 +79,21 @@ def recordings(qtbot: QtBot, qapp: QApplication, tmp_path: Path) -> Iterator[Rec
     yield made
     made.close()
     qtbot.waitUntil(lambda: not made.windows, timeout=WAIT_MS)
+
+
+def test_a_screen_reader_reads_and_moves_the_slider(scene: Scene) -> None:
+    scrubber = scene.window.strip.scrubber
+    slider = QAccessible.queryAccessibleInterface(scrubber)
+    assert slider.role() == QAccessible.Role.Slider
+    assert slider.valueInterface().currentValue() == 100
+    scene.player.show(sum(scrubber.span) / 2 + 48_000)
+    assert slider.valueInterface().currentValue() == 90
+    before_ms = scene.player.at_ms
+    slider.valueInterface().setCurrentValue(95)
+    assert scene.player.at_ms > before_ms
+    assert scene.player.is_past
+    slider.valueInterface().setCurrentValue(100)
+    assert not scene.player.is_past
 
 
 def test_a_click_on_a_mark_shows_its_event_while_the_cluster_runs_on(qtbot: QtBot, scene: Scene) -> None:

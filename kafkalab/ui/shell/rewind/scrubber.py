@@ -9,8 +9,8 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer
-from PySide6.QtGui import QColor, QFont, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QWidget
+from PySide6.QtGui import QColor, QFont, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen, QWheelEvent
+from PySide6.QtWidgets import QAbstractSlider, QWidget
 
 from kafkalab.analysis.ranking import Rank
 from kafkalab.ui.language import tr
@@ -28,6 +28,7 @@ LABEL_STEPS_S: Final = (1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 21_600
 LABEL_PITCH_PX: Final = 110
 EDGE_PX, KNOB_PX, MARK_PX, SNAP_PX = 8, 6, 3, 4
 LINE_Y: Final = 9
+LIVE_VALUE: Final = 100
 ROWS_PER_MARK_MAX: Final = 50
 KEY_STEPS_MS: Final[dict[int, int]] = {
     Qt.Key.Key_Left: -1_000,
@@ -50,9 +51,9 @@ def _worst_first(mark: _Mark) -> Rank:
     return mark.rank
 
 
-class Scrubber(QWidget):
+class Scrubber(QAbstractSlider):
     """The time slider. Clicking near an event marker seeks to that event. The slider's range does not change while the user is dragging
-    it.
+    it. Its ``value`` is for screen readers: the handle's position in percent.
     """
 
     def __init__(self, context: WindowContext) -> None:
@@ -66,6 +67,11 @@ class Scrubber(QWidget):
         # Mouse events can arrive faster than seeks complete, so only the latest position is used.
         self._drag = QTimer(self, singleShot=True, interval=0)
         self._drag.timeout.connect(self._follow_pointer)
+        self._is_showing_value = False
+        self.setOrientation(Qt.Orientation.Horizontal)
+        self.setRange(0, LIVE_VALUE)
+        self.setValue(LIVE_VALUE)
+        self.valueChanged.connect(self._follow_value)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setAccessibleName(tr("Playback position"))
@@ -79,6 +85,10 @@ class Scrubber(QWidget):
         start_ms, end_ms = self._history.start_ms, self._history.end_ms
         return self._held or (min(start_ms, end_ms - (LIVE_SPAN_MIN_MS if self._player.has_cluster else 1)), end_ms)
 
+    @property
+    def _track_width(self) -> int:
+        return max(self.width() - 2 * EDGE_PX, 1)
+
     def x_of(self, at_ms: float) -> float:
         """The x coordinate of a timestamp."""
         start_ms, end_ms = self.span
@@ -86,7 +96,7 @@ class Scrubber(QWidget):
 
     def _time_at(self, x: float) -> float:
         start_ms, end_ms = self.span
-        return start_ms + (x - EDGE_PX) / max(self.width() - 2 * EDGE_PX, 1) * (end_ms - start_ms)
+        return start_ms + (x - EDGE_PX) / self._track_width * (end_ms - start_ms)
 
     def _marks(self, from_ms: float, until_ms: float) -> list[_Mark]:
         """Return the marks in a period, the worst first. Only errors and warnings have a color. They come from the present, so that the
@@ -124,7 +134,19 @@ class Scrubber(QWidget):
         state = end_ms // 2_000, rows[-1].number if rows else -1, player.is_past and round(self.x_of(player.at_ms))
         if state != self._drawn:
             self._drawn = state
+            self._show_value()
             self.update()
+
+    def _show_value(self) -> None:
+        fraction = (self.x_of(self._player.at_ms) - EDGE_PX) / self._track_width if self._player.is_past else 1
+        self._is_showing_value = True
+        self.setValue(round(fraction * LIVE_VALUE))
+        self._is_showing_value = False
+
+    def _follow_value(self, value: int) -> None:
+        if not self._is_showing_value and not self._history.is_empty:
+            self._wanted_x = EDGE_PX + self._track_width * value / LIVE_VALUE
+            self._follow_pointer()
 
     def paintEvent(self, event: QPaintEvent) -> None:
         theme, history = self._context.theme, self._history
@@ -199,7 +221,11 @@ class Scrubber(QWidget):
         elif key == Qt.Key.Key_Space:
             self._context.registry["time.play"].trigger()
         else:
-            super().keyPressEvent(event)
+            QWidget.keyPressEvent(self, event)
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        # Scrolling over the slider by accident must not leave the live view.
+        event.ignore()
 
     def event(self, event: QEvent) -> bool:
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent) and not self._history.is_empty:
