@@ -103,3 +103,8 @@ def fit_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) ->
             return fit_name(text.partition(FACT_SEPARATOR)[0], metrics, width)
         shown = f"{facts} …"
     return shown
+
+
+def fit_whole_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+    """Like :func:`fit_facts`, but also drop the first item. An elided item such as "1…s" for "12 partitions" would be unreadable."""
+    return fit_facts(text, metrics, width) if metrics.horizontalAdvance(text.partition(FACT_SEPARATOR)[0]) <= width else "…"

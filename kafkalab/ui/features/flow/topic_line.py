@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget, QWidgetAction
 
 from kafkalab.ui.features.flow.legend import Symbol, all_symbols, legend_drawing, main_symbols, replication_symbols
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.theme.eliding import fit_facts
+from kafkalab.ui.theme.eliding import fit_whole_facts
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.style import applied_theme
@@ -27,7 +27,8 @@ SPACING: Final = 8
 BUTTON_WIDTH: Final = 22
 FULL_LEGEND_WIDTH: Final = 620
 FULL_LEGEND_COLUMN: Final = 260
-SUMMARY_WIDTH_MIN: Final = 40
+SUMMARY_WIDTH_MIN: Final = 140
+"""On a topic other than the demo's, its first fact takes priority over the first legend."""
 SUMMARY_WIDTH: Final = 180
 """On a topic other than the demo's, its facts take priority over the second legend."""
 WIDEST_COUNT: Final = 88
@@ -114,7 +115,7 @@ class TopicLine(QWidget):
         self.legends = (Legend(main_symbols), Legend(replication_symbols))
         self.full_legend = LinkLabel(tr("Legend") + " ▾")
         self.full_legend.clicked.connect(lambda: self.legends[0].open_in_full(self.full_legend))
-        self.summary = ElidedLabel(role="muted", fit=fit_facts)
+        self.summary = ElidedLabel(role="muted", fit=fit_whole_facts)
         self.summary.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.topics = LinkLabel(tr("Topics in this view") + " ▾")
         self.records = LinkLabel(tr("Show records"))

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtGui import QAction, QContextMenuEvent, QFontMetrics, QFontMetricsF, QGuiApplication
+from PySide6.QtGui import QAction, QContextMenuEvent, QGuiApplication
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLayout, QMenu, QPushButton, QSizePolicy, QWidget
 
 from kafkalab.engine.common.texts import joined
@@ -17,7 +17,7 @@ from kafkalab.ui.model.core.states import MARKS, Tone
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.terms import join_terms
-from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_facts, fit_name
+from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_name, fit_whole_facts
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import SHORT_TITLE, ActionButton, disable_item
@@ -94,13 +94,6 @@ class Heading:
     """The entries that the banner shows. None selects those about the page's subject."""
 
 
-def _fit_summary(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Fit the page summary into the available width by dropping whole items. A long title may leave little room, and an elided item such as
-    "1…s" for "12 partitions" would be unreadable.
-    """
-    return fit_facts(text, metrics, width) if metrics.horizontalAdvance(text.partition(FACT_SEPARATOR)[0]) <= width else "…"
-
-
 def _clear(layout: QLayout) -> None:
     while (item := layout.takeAt(0)) is not None:
         if (widget := item.widget()) is not None:
@@ -119,7 +112,7 @@ class PageHead(QWidget):
         self.setFixedHeight(HEIGHT)
         self.title = ElidedLabel("", "page-title", fit_name)
         self.title.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Preferred)
-        self.facts = ElidedLabel("", "muted", _fit_summary)
+        self.facts = ElidedLabel("", "muted", fit_whole_facts)
         self.more = QPushButton("⋯")
         self.more.setAccessibleName(tr("More actions"))
         self.more.setToolTip(tr("More actions"))

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QRect
+from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QApplication
 
 from kafkalab.ui.features.flow.topic_line import Legend
@@ -16,6 +17,7 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.parts.stage import CLUSTER
 from tests.support.window.clicks import click
+from tests.support.window.layouts import LAPTOP_SIZE
 from tests.support.window.pictures import flow_of
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
@@ -67,6 +69,24 @@ def test_the_legend_gives_way_to_a_plain_lesson_and_a_narrow_page(window: MainWi
     QApplication.processEvents()
     assert not page.line.legends[0].isVisible()
     assert page.line.partitions.isVisible()
+
+
+def test_a_laptop_shows_the_whole_min_insync_replicas(window: MainWindow, page: TopicPage) -> None:
+    window.resize(*LAPTOP_SIZE)
+    QApplication.processEvents()
+    assert page.line.summary.text().startswith("min.insync.replicas ")
+
+
+def test_no_width_cuts_a_fact_short(window: MainWindow, page: TopicPage) -> None:
+    whole = {"…", *page.line.summary.whole_text().split(" · ")}
+    for width in range(900, 1440, 20):
+        window.resize(width, 720)
+        QApplication.processEvents()
+        assert set(page.line.summary.text().removesuffix(" …").split(" · ")) <= whole, width
+
+
+def test_a_screen_reader_takes_the_diagram_for_a_chart(page: TopicPage) -> None:
+    assert QAccessible.queryAccessibleInterface(page.view).role() == QAccessible.Role.Chart
 
 
 @pytest.mark.parametrize("number", range(3))
