@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import os
 import signal
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -16,6 +17,7 @@ from PySide6.QtCore import QSettings, Qt, QTimer
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QApplication, QWidget
 
+from kafkalab.app.input_method import fallback_variables
 from kafkalab.app.last_cluster import LastCluster, find_last_cluster
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import NAME, library_beside, settings_path
@@ -192,6 +194,7 @@ def _set_up(settings_file: Path | None, arguments: Sequence[str] = (), *, resets
     if resets_window:
         WindowSettings(settings).reset()
     use_saved_scale(WindowSettings(settings))
+    os.environ.update(fallback_variables(os.environ))
     QGuiApplication.setDesktopFileName(NAME)
     app = QApplication.instance()
     if not isinstance(app, QApplication):
