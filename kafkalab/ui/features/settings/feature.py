@@ -7,6 +7,7 @@ from functools import partial
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.questions import Order
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
@@ -57,6 +58,7 @@ def install(context: WindowContext) -> None:
             tr("Upgrade the cluster…"),
             offer_upgrade,
             menu="Cluster",
+            on=[LinkKind.CLUSTER],
             commands=["upgrade"],
             is_offered=partial(can_upgrade, context),
         )
