@@ -123,6 +123,7 @@ _PHRASES: Final = {
     "runs.follow": "tail, application log, ide",
     "runs.restart": "rerun, reload application",
     "runs.run": "run command, launch, execute, start my application, script",
+    "terminal.open": "shell, command line, command prompt, powershell, cli",
     "theme.dark": "dark mode, night mode",
     "theme.light": "light mode",
     "topics.add_partitions": "increase partitions, more partitions, edit partition count, scale topic",

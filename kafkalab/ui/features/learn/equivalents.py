@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtGui import QGuiApplication, QTextOption
+from PySide6.QtGui import QAction, QGuiApplication, QTextOption
 from PySide6.QtWidgets import QButtonGroup, QPlainTextEdit, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import LinkLabel, segment_button
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
 
@@ -20,7 +21,7 @@ class Equivalents(QWidget):
     along in a terminal.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, open_terminal: QAction) -> None:
         super().__init__()
         self._texts = ("", "")
         self.kinds = QButtonGroup(self)
@@ -35,7 +36,10 @@ class Equivalents(QWidget):
         self.code.setAccessibleName(tr("Code"))
         self.code.setWordWrapMode(QTextOption.WrapMode.WrapAtWordBoundaryOrAnywhere)
         self.code.setFixedHeight(HEIGHT)
-        vbox(hbox(*self.kinds.buttons(), STRETCH, self.copy, spacing=4), self.code, on=self, margins=0, spacing=6)
+        self.terminal = ActionButton(open_terminal)
+        self.terminal.setProperty("role", "link")
+        head = hbox(*self.kinds.buttons(), STRETCH, self.copy, spacing=4)
+        vbox(head, self.code, hbox(STRETCH, self.terminal), on=self, margins=0, spacing=6)
         self._show()
 
     def show_texts(self, tools: str, python: str) -> None:

@@ -69,7 +69,7 @@ class LessonPanel(QWidget):
         self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._scroll.verticalScrollBar().rangeChanged.connect(self._scroll_to_card)
         self._follows_card = True
-        self.equivalents = Equivalents()
+        self.equivalents = Equivalents(context.registry["terminal.open"])
         self.equivalents.hide()
         context.registry["lesson.tools"].toggled.connect(self.equivalents.setVisible)
         links = hbox(restart, STRETCH, tools)

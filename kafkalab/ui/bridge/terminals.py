@@ -1,0 +1,157 @@
+"""Opens the system's terminal with KafkaLab's commands on ``PATH`` and a cluster's address in the environment. Does not use Qt."""
+
+from __future__ import annotations
+
+import logging
+import os
+import shlex
+import subprocess
+import sys
+import tempfile
+import threading
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from kafkalab.client import powershell
+from kafkalab.engine.common.texts import one_line, translatable
+from kafkalab.lab.processes.variables import path_entries, set_path_entries
+from kafkalab.ui.bridge.editors import find_program
+from kafkalab.ui.bridge.user_environment import user_environment
+
+_log = logging.getLogger(__name__)
+
+ADDRESS_VARIABLE: Final = "KAFKA_BOOTSTRAP_SERVERS"
+START_S: Final = 2.0
+"""A terminal that has not failed within this time counts as open. Some keep running, and others hand over to a server and exit."""
+_LINUX_TERMINALS: Final[Mapping[str, tuple[str, ...]]] = {
+    "xdg-terminal-exec": (),
+    "x-terminal-emulator": ("-e",),
+    "ptyxis": ("--",),
+    "gnome-terminal": ("--",),
+    "kgx": ("--",),
+    "konsole": ("-e",),
+    "xfce4-terminal": ("-x",),
+    "mate-terminal": ("-x",),
+    "qterminal": ("-e",),
+    "lxterminal": ("-e",),
+    "terminator": ("-x",),
+    "ghostty": ("-e",),
+    "alacritty": ("-e",),
+    "kitty": (),
+    "wezterm": ("start", "--"),
+    "foot": (),
+    "xterm": ("-e",),
+}
+"""The options that precede the command to run, in order of preference. The first two programs start the user's default terminal."""
+_DESKTOP_VARIABLES: Final = ("QT_IM_MODULE", "QT_IM_MODULES", "QT_QPA_PLATFORMTHEME")
+"""The user's programs do not get the app's Qt variables, but a terminal such as Konsole needs these."""
+
+Find = Callable[[str], str | None]
+
+
+class NoTerminalError(Exception):
+    """No terminal could be opened. The message is translatable."""
+
+
+class TerminalSetup(NamedTuple):
+    """What a new terminal starts with."""
+
+    commands: Path
+    """The directory to put first on ``PATH``."""
+    bootstrap_servers: str
+    greeting: str
+
+    @property
+    def lines(self) -> tuple[str, str]:
+        """The lines to print above the first prompt."""
+        return self.greeting, one_line(f"{ADDRESS_VARIABLE}={self.bootstrap_servers}")
+
+
+def open_terminal(setup: TerminalSetup) -> None:
+    """Open a terminal in the home directory. It stays open when the app exits. This blocks for a few seconds.
+
+    :raises NoTerminalError: if there is no terminal that starts.
+    :raises OSError: if the start script cannot be written.
+    """
+    environment = user_environment()
+    environment |= {name: os.environ[name] for name in _DESKTOP_VARIABLES if name in os.environ}
+    if sys.platform == "win32":
+        environment[ADDRESS_VARIABLE] = setup.bootstrap_servers
+        set_path_entries(environment, "PATH", [str(setup.commands), *path_entries(environment, "PATH")])
+        if not _start(windows_command(setup), environment):
+            raise NoTerminalError(translatable("PowerShell could not be started."))
+    else:
+        script = _write_script(setup)
+        if not any(_start(command, environment) for command in posix_commands(str(script), environment.get("TERMINAL", ""))):
+            script.unlink(missing_ok=True)
+            raise NoTerminalError(translatable("No terminal could be started. Install one, or name yours in the TERMINAL variable."))
+
+
+def windows_command(setup: TerminalSetup, find: Find = find_program) -> list[str]:
+    """Return the command for PowerShell. Windows shows it in the user's default terminal."""
+    built_in = os.environ.get("SYSTEMROOT", r"C:\Windows") + r"\System32\WindowsPowerShell\v1.0\powershell.exe"
+    # A command is not subject to the execution policy, which by default forbids script files.
+    return [find("pwsh.exe") or built_in, "-NoLogo", "-NoExit", "-Command", ", ".join(map(powershell.string, setup.lines))]
+
+
+def posix_commands(script: str, preferred: str = "", *, platform: str = sys.platform, find: Find = find_program) -> Iterator[list[str]]:
+    """Yield the commands that run a script in each installed terminal, best first.
+
+    :param preferred: the name or path of the user's terminal.
+    """
+    if platform == "darwin":
+        yield ["/usr/bin/open", "-a", "Terminal", script]
+        return
+    for name in dict.fromkeys(filter(None, (preferred, *_LINUX_TERMINALS))):
+        if (program := find(name)) is not None:
+            yield [program, *_LINUX_TERMINALS.get(os.path.basename(name), ("-e",)), "/bin/sh", script]
+
+
+def _write_script(setup: TerminalSetup) -> Path:
+    """Write a script that deletes itself and starts the user's shell.
+
+    The environment alone would not do: a terminal that is already running opens the new window with its own variables, and a login shell
+    may reset ``PATH``.
+    """
+    lines = (
+        "#!/bin/sh",
+        'rm -f -- "$0"',
+        f'export PATH={shlex.quote(str(setup.commands))}:"$PATH"',
+        f"export {ADDRESS_VARIABLE}={shlex.quote(setup.bootstrap_servers)}",
+        "cd",
+        shlex.join(["printf", r"%s\n", *setup.lines]),
+        'exec "${SHELL:-/bin/sh}"',
+    )
+    # Terminal on macOS runs a file with this suffix.
+    descriptor, name = tempfile.mkstemp(prefix="kafkalab-", suffix=".command")
+    with open(descriptor, "wb") as file:
+        file.write(os.fsencode("\n".join(lines) + "\n"))
+    script = Path(name)
+    script.chmod(0o700)
+    return script
+
+
+def _start(command: list[str], environment: Mapping[str, str]) -> bool:
+    """Start a terminal, and return whether that worked."""
+    try:
+        process = _spawn(command, environment)
+    except OSError as error:
+        _log.warning("could not start %s: %s", command[0], error)
+        return False
+    with suppress(subprocess.TimeoutExpired):
+        if status := process.wait(START_S):
+            _log.warning("%s exited with status %d", command[0], status)
+        return not status
+    threading.Thread(target=process.wait, name="kafkalab-terminal", daemon=True).start()
+    return True
+
+
+def _spawn(command: list[str], environment: Mapping[str, str]) -> subprocess.Popen[bytes]:
+    if sys.platform == "win32":
+        # Redirecting a stream would disconnect the shell from its new console.
+        return subprocess.Popen(command, cwd=Path.home(), env=environment, creationflags=subprocess.CREATE_NEW_CONSOLE)
+    else:
+        nowhere = subprocess.DEVNULL
+        return subprocess.Popen(command, env=environment, stdin=nowhere, stdout=nowhere, stderr=nowhere, start_new_session=True)

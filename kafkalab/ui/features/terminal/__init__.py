@@ -1,0 +1,1 @@
+"""Makes KafkaLab's commands available in a terminal."""
