@@ -69,6 +69,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/command_links.py</name>
+    <message>
+      <source>Nothing was changed, because the password dialog was canceled.</source>
+      <translation>암호 입력을 취소하여 아무것도 변경하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>The links could not be changed: {reason}</source>
+      <translation>링크를 변경하지 못했습니다: {reason}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/bridge/command_text.py</name>
     <message>
       <source>The command has a quote that is not closed, or ends with a backslash.</source>
@@ -393,6 +404,17 @@
     <message>
       <source>Cannot use {path}: {reason}. The file was not changed. Anything you save now will be lost when this window closes.</source>
       <translation>{path} 파일을 사용할 수 없습니다: {reason}. 파일은 그대로 두며, 지금 저장하는 내용은 이 창이 열려 있는 동안만 유지됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/terminals.py</name>
+    <message>
+      <source>PowerShell could not be started.</source>
+      <translation>PowerShell을 시작하지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>No terminal could be started. Install one, or name yours in the TERMINAL variable.</source>
+      <translation>터미널을 시작하지 못했습니다. 터미널을 설치하거나, 사용하는 터미널을 TERMINAL 변수에 지정하세요.</translation>
     </message>
   </context>
   <context>
