@@ -11,7 +11,6 @@ from kafkalab.ui.bridge.own_commands import app_commands_directory, commands_dir
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.parts.stage import CLIENTS
 from kafkalab.ui.widgets.actions import Action
 
 
@@ -22,10 +21,10 @@ def install(context: WindowContext) -> None:
             "terminal.open",
             tr("Open terminal"),
             partial(_open_terminal, context),
-            menu="Clients",
+            menu="Cluster",
             bar="Cluster",
             order=12,
-            on=[CLIENTS, LinkKind.CLUSTER],
+            on=[LinkKind.CLUSTER],
             tip=tr("Opens a terminal with Kafka's tools on PATH and this cluster's address in KAFKA_BOOTSTRAP_SERVERS"),
             why_not=lambda: "" if context.gateway.bootstrap_servers() else tr("The cluster is not running."),
             is_offered=lambda: context.has_cluster,
