@@ -50,7 +50,8 @@ def language(qapp: QApplication, request: pytest.FixtureRequest) -> Iterator[Non
 
 @pytest.mark.integration
 @pytest.mark.usefixtures("language")
-def test_no_page_has_clipped_text_or_too_many_tabs(degraded_lab: Lab, tmp_path: Path) -> None:
+@pytest.mark.parametrize("size", SIZES, ids=str)
+def test_no_page_has_clipped_text_or_too_many_tabs(degraded_lab: Lab, tmp_path: Path, size: tuple[int, int]) -> None:
     problems = []
     with open_window(degraded_lab, tmp_path) as live:
         window, stage, cluster = live.window, live.window.stage, live.window.cluster
@@ -58,18 +59,17 @@ def test_no_page_has_clipped_text_or_too_many_tabs(degraded_lab: Lab, tmp_path: 
         live.wait(lambda: cluster.applications)
         live.wait(lambda: cluster.notice)
         show_subject(live, f"{TOPIC}-value")
-        for size in SIZES:
-            window.resize(*size)
-            window.show_link(Link.group(GROUP))
-            live.trigger("groups.reset")
-            assert not unstable_layouts()
-            problems += [f"{size} reset: {text}" for text in clipped_texts(window)]
-            stage.tab.content().reset.close_button.click()
-            for page, tabs in stage.tabs.items():
-                for key in tabs:
-                    stage.show_page(page, key)
-                    QApplication.processEvents()
-                    assert not unstable_layouts()
-                    assert window.size().toTuple() == size and stage.bar.count() <= TABS_MAX, (page, key)
-                    problems += [f"{size} {page}/{key}: {text}" for text in clipped_texts(window)]
+        window.resize(*size)
+        window.show_link(Link.group(GROUP))
+        live.trigger("groups.reset")
+        assert not unstable_layouts()
+        problems += [f"{size} reset: {text}" for text in clipped_texts(window)]
+        stage.tab.content().reset.close_button.click()
+        for page, tabs in stage.tabs.items():
+            for key in tabs:
+                stage.show_page(page, key)
+                QApplication.processEvents()
+                assert not unstable_layouts()
+                assert window.size().toTuple() == size and stage.bar.count() <= TABS_MAX, (page, key)
+                problems += [f"{size} {page}/{key}: {text}" for text in clipped_texts(window)]
     assert not problems, "\n".join(problems)
