@@ -11,6 +11,7 @@ from functools import partial
 from string import Template
 from typing import Final
 
+from kafkalab.client import powershell
 from kafkalab.client.login import CODE_LINES, CodeLines, languages_for
 from kafkalab.client.security import PLAINTEXT, ClusterAccess
 from kafkalab.engine.common.resources import resources_dir
@@ -77,13 +78,10 @@ def _source(language: str, extension: str, sample: Sample) -> str:
 
 
 def _command(sample: Sample, *words: str) -> str:
-    quoted = " ".join(map(_quote_for_powershell if sample.on_windows else shlex.quote, words))
-    return f"echo 'key-1:hello' | {quoted}\n" if sample.produces else f"{quoted}\n"
-
-
-def _quote_for_powershell(word: str) -> str:
-    # PowerShell treats typographic single quotes as plain quotes.
-    return word if re.fullmatch(r"[\w.:=-]+", word) else "'" + re.sub("(['‘’‚‛])", r"\1\1", word) + "'"
+    if sample.on_windows:
+        return powershell.command(words, "'key-1:hello'" if sample.produces else "") + "\n"
+    line = shlex.join(words)
+    return f"echo 'key-1:hello' | {line}\n" if sample.produces else f"{line}\n"
 
 
 def _kcat(sample: Sample) -> str:
@@ -95,7 +93,7 @@ def _kcat(sample: Sample) -> str:
 
 
 def _kafka_tool(sample: Sample) -> str:
-    tool = f"kafka-console-{'producer' if sample.produces else 'consumer'}.{'bat' if sample.on_windows else 'sh'}"
+    tool = f"kafka-console-{'producer' if sample.produces else 'consumer'}.sh"
     if sample.produces:
         options = ["--request-required-acks", _acks(sample), "--reader-property", "parse.key=true", "--reader-property", "key.separator=:"]
     else:

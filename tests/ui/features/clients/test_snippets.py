@@ -25,4 +25,5 @@ def test_an_odd_group_id_is_quoted() -> None:
     assert ODD.group_id in [node.value for node in ast.walk(ast.parse(LANGUAGES["Python"](ODD))) if isinstance(node, ast.Constant)]
     assert ODD.group_id in shlex.split(LANGUAGES["kcat"](ODD))
     on_windows = LANGUAGES["Kafka CLI"](replace(ODD, on_windows=True))
-    assert on_windows.startswith("kafka-console-consumer.bat") and "'it''s " in on_windows
+    assert "kafkalab kafka-console-consumer " in on_windows
+    assert "it''s " in on_windows
