@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from kafkalab.ui.bridge.programs import Programs
     from kafkalab.ui.bridge.saved_clusters import Switcher
     from kafkalab.ui.model.core.entities import Group
-    from kafkalab.ui.model.core.links import Link
     from kafkalab.ui.model.diagnoses.notice import NoticeAction
     from kafkalab.ui.model.listings.client_entries import ClientEntry
     from kafkalab.ui.model.state.connect import ConnectorSign
