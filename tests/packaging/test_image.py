@@ -48,7 +48,10 @@ def running(directory: Path, variables: dict[str, str], ready_message: str) -> I
     }
     log = directory / "output"
     assert not is_healthy(directory)
-    with log.open("w") as output, subprocess.Popen([IMAGE / "run"], env=environment | variables, stdout=output, stderr=output) as process:
+    with (
+        log.open("w", encoding="utf-8") as output,
+        subprocess.Popen([IMAGE / "run"], env=environment | variables, stdout=output, stderr=output) as process,
+    ):
         try:
             wait_for(lambda: ready_message in log.read_text(encoding="utf-8") or process.poll() is not None, ready_message, 120)
             assert is_healthy(directory), log.read_text(encoding="utf-8")
