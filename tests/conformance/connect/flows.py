@@ -45,7 +45,7 @@ class FileFlow:
 
     def write(self) -> None:
         new = [f"line-{len(self.lines) + number}" for number in range(10)]
-        with self.source.open("a") as file:
+        with self.source.open("a", encoding="utf-8") as file:
             file.writelines(f"{line}\n" for line in new)
         self.lines += new
 

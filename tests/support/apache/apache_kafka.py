@@ -179,7 +179,7 @@ def combined_node(log_dir: Path, *, node_id: int = 1, config: Mapping[str, str] 
     command = java("kafka.Kafka", str(properties), version=version)
     command.insert(1, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
     command = [word for word in command if not word.endswith("defaultLogLevel=error")]
-    with said.open("w") as log:
+    with said.open("w", encoding="utf-8") as log:
         process = subprocess.Popen(command, stdout=log, stderr=log)
     try:
         deadline = time.monotonic() + START_TIMEOUT_S

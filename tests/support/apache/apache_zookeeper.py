@@ -65,7 +65,7 @@ def _server(main: str, file: Path, settings: Mapping[str, object], port: int, *,
     file.write_text("".join(f"{key}={value}\n" for key, value in settings.items()), encoding="utf-8")
     words = [word for word in java_39(main, str(file)) if not (is_tuned and "TieredStopAtLevel" in word)]
     log_file = file.with_suffix(".log")
-    with log_file.open("w") as log:
+    with log_file.open("w", encoding="utf-8") as log:
         process = subprocess.Popen([word.replace("LogLevel=error", "LogLevel=info") for word in words], stdout=log, stderr=log)
     try:
         yield ApacheServer(f"127.0.0.1:{port}", process, log_file)

@@ -75,7 +75,7 @@ def running_node(properties: Path) -> Iterator[subprocess.Popen[bytes]]:
     """Start a node, and kill it when the block exits if it is still running."""
     command = [word.replace("LogLevel=error", "LogLevel=info") for word in java_client("kafka.Kafka", str(properties))]
     log = properties.with_suffix(".log")
-    with log.open("w") as output, subprocess.Popen(command, stdout=output, stderr=output) as process:
+    with log.open("w", encoding="utf-8") as output, subprocess.Popen(command, stdout=output, stderr=output) as process:
         try:
             wait_for(lambda: process.poll() is not None or b"Kafka Server started" in log.read_bytes(), "Kafka to start", START_TIMEOUT_S)
             assert process.poll() is None, log.read_text(errors="replace", encoding="utf-8")

@@ -61,13 +61,13 @@ class FakeDocker:
 
 def _save(directory: Path, answers: dict[str, Any]) -> None:
     """Append the answers, because a command may be reading the file."""
-    with (directory / "answers").open("a") as file:
+    with (directory / "answers").open("a", encoding="utf-8") as file:
         file.write(json.dumps(answers) + "\n")
 
 
 def _main(directory: Path, words: list[str]) -> int | str:
     def log(entry: list[str]) -> None:
-        with (directory / "calls").open("a") as file:
+        with (directory / "calls").open("a", encoding="utf-8") as file:
             file.write(json.dumps(entry) + "\n")
 
     for number in (signal.SIGINT, signal.SIGTERM):

@@ -280,7 +280,7 @@ def test_a_compose_cluster_is_reopened_without_running_the_files_commands(home: 
 
 
 def make_last(home: Path, key: str) -> None:
-    with (home / "window.ini").open("a") as settings:
+    with (home / "window.ini").open("a", encoding="utf-8") as settings:
         section, name = KEY_SETTING.split("/")
         settings.write(f"[{section}]\n{name}={key}\n")
 

@@ -144,7 +144,7 @@ def test_serve_loads_the_server_on_first_use_and_its_entry_is_removed_after_a_ki
     imports = tmp_path / "imports.txt"
     options = ["--brokers=1", "--controllers=1", "--combined", "--port=0", "--name=shop", f"--data-dir={tmp_path / 'data'}"]
     command = [sys.executable, "-X", "importtime", "-m", "kafkalab", "serve", *options]
-    with imports.open("w") as log, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log, text=True) as serve:
+    with imports.open("w", encoding="utf-8") as log, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log, text=True) as serve:
         try:
             assert [serve.stdout.readline().split()[0] for _ in range(2)] == ["NODE", "READY"]
             assert [lab["name"] for lab in json.loads(run("ps --json").output)] == ["shop"]
