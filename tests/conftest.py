@@ -6,6 +6,7 @@ import gc
 import logging
 import os
 import shutil
+import sys
 import tempfile
 from collections.abc import Generator, Iterator
 from pathlib import Path
@@ -19,6 +20,9 @@ from tests.support.apache import apache_kafka
 from tests.support.ports import keep_clusters_in_own_ports
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+if sys.platform == "win32":
+    # Offscreen, Qt does not use the fonts of Windows, and warns that its own font directory is missing.
+    os.environ.setdefault("QT_QPA_FONTDIR", str(Path(__file__).parents[1] / "resources" / "fonts"))
 # The Schemathesis pytest plugin imports Hypothesis, which is hidden from child processes.
 os.environ["PYTEST_ADDOPTS"] = os.environ.get("PYTEST_ADDOPTS", "") + " -p no:schemathesis"
 # Tests expect English text, including from child processes, regardless of the system locale.
