@@ -30,7 +30,13 @@ def has_colours(stream: TextIO) -> bool:
         import ctypes
         import msvcrt
 
-        kernel, handle, mode = ctypes.windll.kernel32, ctypes.c_void_p(msvcrt.get_osfhandle(stream.fileno())), ctypes.c_ulong()
+        try:
+            handle = ctypes.c_void_p(msvcrt.get_osfhandle(stream.fileno()))
+        except OSError:
+            # A stream can claim to be a terminal without having a file descriptor.
+            return False
+        kernel = ctypes.windll.kernel32
+        mode = ctypes.c_ulong()
         # 4 is ENABLE_VIRTUAL_TERMINAL_PROCESSING.
         return bool(kernel.GetConsoleMode(handle, ctypes.byref(mode)) and kernel.SetConsoleMode(handle, mode.value | 4))
     return True
