@@ -198,10 +198,12 @@ def test_a_missing_file_is_reported_and_the_rest_still_printed(tmp_path: Path) -
     lines, errors, status = dumped(absent, misspelt, empty, there)
     assert status == EXIT_BROKEN
     assert lines == [f"Dumping {absent}", f"Dumping {misspelt}", f"Dumping {there}", "version=1"]
+    with pytest.raises(FileNotFoundError) as missing:
+        absent.stat()
     assert errors == [
         f"{empty}: this directory contains no Kafka files",
-        f"{absent}: No such file or directory",
-        f"{misspelt}: No such file or directory",
+        f"{absent}: {missing.value.strerror}",
+        f"{misspelt}: {missing.value.strerror}",
     ]
 
 

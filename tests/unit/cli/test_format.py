@@ -42,8 +42,10 @@ class Place:
 
     def format(self, quorum: str, *arguments: str, roles: str = "broker,controller") -> tuple[int, str, str]:
         config = self.root / "server.properties"
+        # In a properties file, a backslash starts an escape.
+        log_dirs = f"{self.a.as_posix()},{self.b.as_posix()}"
         config.write_text(
-            (f"process.roles={roles}\n" if roles else "") + f"node.id=7\nlog.dirs={self.a},{self.b}\ncontroller.listener.names=CONTROLLER\n"
+            (f"process.roles={roles}\n" if roles else "") + f"node.id=7\nlog.dirs={log_dirs}\ncontroller.listener.names=CONTROLLER\n"
             "listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093\n"
             f"advertised.listeners=PLAINTEXT://127.0.0.1:9092\n{quorum}",
             encoding="utf-8",

@@ -29,7 +29,7 @@ BUSY_S = 2.5
         (("--partitions", "0"), "--partitions must be at least 1, not 0."),
         (("--brokers", "0"), "The number of brokers must be from 1 to 99, not 0."),
         (("--controllers", "100"), "The number of controllers must be from 1 to 99, not 100."),
-        (("--trace", "nowhere/wrong.json"), "nowhere/wrong.json: No such file or directory"),
+        (("--trace", "nowhere/wrong.json"), f"{Path('nowhere/wrong.json')}: No such file or directory"),
     ],
 )
 def test_invalid_options_are_rejected_at_once(
