@@ -18,11 +18,15 @@ USUAL  := not oracle and not thorough
 WITH_REAL_TIMEOUTS = $$(grep -rl --include='test_*.py' mark.real_timeouts tests)
 SKIP_ORACLE := --ignore=tests/conformance/oracle --ignore=tests/conformance/interop
 SELECT_TEST := -m "$(USUAL) and not integration" --ignore=tests/conformance --ignore=tests/property
+WINE_PYTEST := $(BIN)/python packaging/windows/pytest_on_wine.py -q --dist worksteal
+# Storage, the runner, the exercises and the CLI depend most on the system's files and processes.
+WINDOWS_INTEGRATION := tests/property/log tests/conformance/exercises tests/conformance/faults/test_disk_faults.py \
+	tests/conformance/faults/test_file_errors.py $(addprefix tests/unit/,engine/log engine/server lab/data_dir runner exercises grading cli)
 
 # Without bytecode caching, each cluster process spends seconds recompiling KafkaLab.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous released-tests simulate check format docs bench installers wheels check-wheels thorough try-windows try-linux everything clean
+.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous released-tests simulate check format docs bench installers wheels check-wheels thorough windows-tests try-windows try-linux everything clean
 
 help:
 	@echo "make run              Open the app with a running cluster"
@@ -45,6 +49,7 @@ help:
 	@echo "make installers       Build the installers in dist/ (ARGS='linux' for one platform)"
 	@echo "make wheels           Build the wheels of kafkalab and kafkalab-headless in dist/"
 	@echo "make check-wheels     Check that no supported system needs a compiler to install KafkaLab"
+	@echo "make windows-tests    Run make test and some integration tests on Windows' Python under Wine"
 	@echo "make try-windows      Test the Windows installer under Wine"
 	@echo "make try-linux        Test the built Linux packages in a minimal Debian (requires root)"
 	@echo "make setup            Create $(VENV) (setup-dev and setup-installers add tools)"
@@ -147,6 +152,15 @@ wheels: $(STAMPS)/installers
 check-wheels: $(STAMPS)/dev
 	$(BIN)/python packaging/check_wheels.py
 
+# With ARGS, the selected tests of both suites run together.
+windows-tests: $(STAMPS)/installers
+ifeq ($(ARGS),)
+	PYTHONHASHSEED=0 $(WINE_PYTEST) -p no:hypothesispytest -n $(TEST_WORKERS) --maxprocesses 8 $(SELECT_TEST); first=$$?; \
+	$(WINE_PYTEST) -n $(QUIET_WORKERS) -m "$(USUAL) and integration" $(WINDOWS_INTEGRATION) && exit $$first
+else
+	$(WINE_PYTEST) -n $(QUIET_WORKERS) -m "$(USUAL)" $(SKIP_ORACLE) $(ARGS)
+endif
+
 try-windows: $(STAMPS)/installers
 	$(BIN)/python packaging/windows/try_on_wine.py $(ARGS)
 
@@ -155,7 +169,8 @@ try-linux: $(STAMPS)/installers
 
 # Sequential even with -j, because each target uses all CPUs. A failure does not stop the run, so that one long run finds all failures.
 everything:
-	@failed=; for target in check docs check-wheels test integration released-tests newest thorough simulate oracle oracle-previous try-windows; do \
+	@failed=; for target in check docs check-wheels test integration released-tests newest thorough simulate oracle oracle-previous \
+		windows-tests try-windows; do \
 		$(MAKE) $$target || failed="$$failed $$target"; done; \
 	if [ -n "$$failed" ]; then echo "Failed targets:$$failed" >&2; exit 1; fi
 

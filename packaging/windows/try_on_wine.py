@@ -27,7 +27,7 @@ import make_installers
 from confluent_kafka import Consumer, KafkaException, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 from trial import EXERCISE, STEP_TIMEOUT_S, Screen, done, require, solve_exercise, until
-from windows import build, try_setup, unit_tests, wine
+from windows import build, try_setup, wine
 from windows.wine import Program
 
 HERE: Final = Path(__file__).resolve().parent
@@ -492,8 +492,6 @@ def try_window(program: Path, picture: Path) -> None:
 def try_program(*, is_short: bool) -> None:
     """Build, install, test and uninstall KafkaLab."""
     setup = build.build_for_trial(wine.FOLDER / "KafkaLab-setup.exe")
-    if not is_short:
-        unit_tests.fetch_packages()
     done(f"built the installer ({setup.stat().st_size / 1000000.0:.0f} MB, fast compression)")
     program = install(setup)
     import_all(program)
@@ -510,7 +508,6 @@ def try_program(*, is_short: bool) -> None:
     try_run(program)
     try_exercise(program)
     try_console(program)
-    unit_tests.run(program)
     try_window(program, wine.FOLDER / "window.png")
     update(setup, program)
     uninstall(program)

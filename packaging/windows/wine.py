@@ -42,10 +42,17 @@ COMPLEX_PARTS: Final = {
 
 
 class Program:
-    """A process running under Wine. Under Wine, Python's standard streams work only if they are pipes."""
+    """A process running under Wine. Under Wine, Python's standard streams work only if they are pipes.
+
+    :param variables: changes to the environment. None removes a variable.
+    """
 
     def __init__(
-        self, *command: str | Path, display: str | None = None, variables: Mapping[str, str] | None = None, folder: Path | None = None
+        self,
+        *command: str | Path,
+        display: str | None = None,
+        variables: Mapping[str, str | None] | None = None,
+        folder: Path | None = None,
     ) -> None:
         # Disable winemenubuilder, which would add Start menu entries and file associations to the user's real desktop.
         overrides = "mscms=n;mshtml=;mscoree=;winemenubuilder.exe="
@@ -61,7 +68,7 @@ class Program:
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
-            env=environment,
+            env={name: value for name, value in environment.items() if value is not None},
             cwd=folder,
         )
         self._lines: SimpleQueue[str | None] = SimpleQueue()
@@ -105,6 +112,13 @@ class Program:
         while (line := self._lines.get()) is not None:
             self.said.append(line)
         return status
+
+    def relay(self) -> int:
+        """Print each output line as it arrives, and return the exit status."""
+        while (line := self._lines.get()) is not None:
+            self.said.append(line)
+            print(line, flush=True)
+        return self._process.wait()
 
 
 def windows_path(path: Path) -> str:

@@ -1,4 +1,4 @@
-"""Tests of the runner where Windows differs most. ``make try-windows`` runs them under Wine."""
+"""Tests of the runner where Windows differs most. ``make windows-tests`` runs them under Wine."""
 
 from __future__ import annotations
 
@@ -49,12 +49,6 @@ def launcher_of(directory, source):
     return "./launch"
 
 
-def cmd_expands_values(directory):
-    (directory / "probe.cmd").write_text("@echo %OUTER%\n", encoding="utf-8")
-    variables = os.environ | {"OUTER": "%INNER%", "INNER": "expanded"}
-    return b"expanded" in subprocess.run([directory / "probe.cmd"], env=variables, input=b"", capture_output=True, check=True).stdout
-
-
 def printed(lab, directory):
     runs = [run for run in lab.runs() if run.directory == str(directory)]
     return [line.text for run in runs for line in lab.output(run.id) if line.stream == "stdout"]
@@ -87,8 +81,6 @@ def test_arguments_pass_through_a_launcher(lab, background, tmp_path):
 
 @pytest.mark.integration
 def test_percent_signs_pass_through_a_launcher(lab, background, tmp_path):
-    if sys.platform == "win32" and cmd_expands_values(tmp_path):
-        pytest.skip("Wine's cmd expands variables in a variable's value, so no quoting can keep a percent sign")
     launcher = launcher_of(tmp_path, "import sys; print(*sys.argv[1:])")
     assert output_of(lab, background, [launcher, "%PATH%", "a%20b"], tmp_path) == ["%PATH% a%20b"]
 

@@ -1,0 +1,29 @@
+"""A pytest plugin that lists the tests that fail because of Wine 8, each with its reason.
+
+Only ``make windows-tests`` loads it, so these tests must pass on Windows. Under Wine they still run, and it is an error if one passes.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+import pytest
+
+NO_LINKS: Final = "CreateSymbolicLinkW reports success, but creates nothing"
+NO_SOCKET_OWNERS: Final = "the connection table has the process ID 0 for every connection"
+CMD_EXPANDS_VALUES: Final = "cmd.exe expands variables in a variable's value, so no quoting can keep a percent sign"
+
+FAILURES: Final = {
+    "tests/unit/engine/server/applications/test_identification.py::test_the_owner_of_a_socket_is_found": NO_SOCKET_OWNERS,
+    "tests/unit/lab/containers/test_compose_security.py::test_files_outside_the_project_are_read_only_if_allowed[./files]": NO_LINKS,
+    "tests/unit/lab/containers/test_compose_security.py::test_files_outside_the_project_are_read_only_if_allowed[./linked]": NO_LINKS,
+    "tests/unit/runner/test_every_system.py::test_percent_signs_pass_through_a_launcher": CMD_EXPANDS_VALUES,
+}
+"""The reason for each test. An ID without parameters stands for all cases of the test."""
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    for item in items:
+        reason = FAILURES.get(item.nodeid) or FAILURES.get(item.nodeid.partition("[")[0])
+        if reason is not None:
+            item.add_marker(pytest.mark.xfail(reason=f"Wine: {reason}", strict=True))
