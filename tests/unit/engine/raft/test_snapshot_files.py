@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import struct
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -24,6 +25,7 @@ from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.record.quorum_records import control_batch
 from tests.support.fakes.manual_clock import ManualClock
+from tests.support.windows import needs_syncs_of_names
 
 ID = SnapshotId(epoch=3, end_offset=120)
 DATA = Path(__file__).parent / "data"
@@ -149,10 +151,11 @@ def test_data_after_the_footer_is_detected(tmp_path: Path) -> None:
 
 
 def test_the_next_start_removes_partly_written_and_partly_deleted_files(tmp_path: Path) -> None:
-    store = SnapshotStore(FileStorage(), tmp_path)
-    write(store, ID, [b"one"])
-    half = SnapshotWriter(store.create(SnapshotId(epoch=4, end_offset=200)), last_contained_ms=1, wall_ms=1)
-    half.append([b"two"])
+    with closing(FileStorage()) as storage:
+        store = SnapshotStore(storage, tmp_path)
+        write(store, ID, [b"one"])
+        half = SnapshotWriter(store.create(SnapshotId(epoch=4, end_offset=200)), last_contained_ms=1, wall_ms=1)
+        half.append([b"two"])
     (tmp_path / "00000000000000000007-0000000001.checkpoint.deleted").write_bytes(b"")
     found = SnapshotStore(FileStorage(), tmp_path)
     assert found.ids == (ID,)
@@ -169,6 +172,7 @@ def test_a_discarded_snapshot_leaves_no_file(tmp_path: Path) -> None:
 # --- snapshots and the log --------------------------------------------------------------------------
 
 
+@needs_syncs_of_names
 def test_a_snapshot_that_is_discarded_after_its_rename_leaves_no_file(tmp_path: Path) -> None:
     syncs = []
     store = SnapshotStore(FileStorage(background=lambda work, done: syncs.append(done)), tmp_path)
@@ -252,8 +256,9 @@ def test_a_node_does_not_start_if_its_log_needs_a_corrupt_snapshot(tmp_path: Pat
     store = SnapshotStore(FileStorage(), tmp_path)
     bad = write(store, SnapshotId(epoch=3, end_offset=60), [b"state"])
     bad.write_bytes(b"\0" * 100)
-    with pytest.raises(StorageError, match=rf"{bad.name}: .* starts at offset 60, and no other snapshot covers the earlier records"):
-        SnapshottedLog(open_log(tmp_path), SnapshotStore(FileStorage(), tmp_path))
+    refusal = rf"{bad.name}: .* starts at offset 60, and no other snapshot covers the earlier records"
+    with closing(FileStorage()) as storage, pytest.raises(StorageError, match=refusal):
+        SnapshottedLog(open_log(tmp_path), SnapshotStore(storage, tmp_path))
     assert bad.exists(), "an operator may want to examine it"
     bad.unlink()
     with pytest.raises(StorageError, match="no snapshot covers the earlier records"):
