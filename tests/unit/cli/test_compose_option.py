@@ -50,7 +50,7 @@ def test_the_guide_starts_what_it_shows() -> None:
         subprocess.Popen([sys.executable, "-m", *serve], stdout=subprocess.PIPE, stderr=log, text=True) as process,
     ):
         try:
-            assert any(line.startswith("READY") for line in process.stdout or ()), Path("log").read_text(encoding="utf-8")
+            assert any(line.startswith("READY") for line in process.stdout or ()), Path("log").read_text(encoding="locale")
             found = AdminClient({"bootstrap.servers": f"localhost:{ports['29092']}"}).list_topics(timeout=WAIT_S)
             socket.create_connection(("127.0.0.1", ports["22181"]), WAIT_S).close()
             with urlopen(f"http://127.0.0.1:{ports['18081']}/config", timeout=WAIT_S) as response:
@@ -59,7 +59,7 @@ def test_the_guide_starts_what_it_shows() -> None:
             process.terminate()
     assert {broker.id: broker.port for broker in found.brokers.values()} == {1: ports["19092"], 2: ports["29092"]}
     assert len(found.topics["orders"].partitions) == 3
-    assert Path("log").read_text(encoding="utf-8").startswith(blocks(page, "text")[0])
+    assert Path("log").read_text(encoding="locale").startswith(blocks(page, "text")[0])
 
 
 @pytest.mark.integration
