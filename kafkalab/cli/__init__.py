@@ -28,6 +28,7 @@ from kafkalab.cli.kafka_tools import add_tools
 from kafkalab.cli.lesson import lesson
 from kafkalab.cli.log_level import LogLevel, set_up_log
 from kafkalab.cli.open_file import open_file
+from kafkalab.cli.plain_help import PlainHelpCommand
 from kafkalab.cli.record_files import add_record_files
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file, with_recording
 from kafkalab.cli.run import run as run_command
@@ -60,7 +61,7 @@ def _default(
         context.invoke(app)
 
 
-@commands.command()
+@commands.command(cls=PlainHelpCommand)
 @takes_cluster_options
 def app(
     given: Given,
@@ -130,7 +131,7 @@ def _check_lesson(name: str) -> None:
         raise typer.Exit(EXIT_USAGE) from None
 
 
-@commands.command()
+@commands.command(cls=PlainHelpCommand)
 @takes_cluster_options
 def serve(
     given: Given,
@@ -163,9 +164,9 @@ def serve(
 
 
 commands.command(name="open")(open_file)
-commands.command(name="exec", context_settings={"allow_interspersed_args": False})(execute)
+commands.command(name="exec", cls=PlainHelpCommand, context_settings={"allow_interspersed_args": False})(execute)
 commands.command(name="run", context_settings={"allow_interspersed_args": False})(run_command)
-commands.command(context_settings={"allow_interspersed_args": False})(audit)
+commands.command(cls=PlainHelpCommand, context_settings={"allow_interspersed_args": False})(audit)
 commands.add_typer(compose_commands, name="compose")
 commands.command()(ps)
 commands.command(cls=CtlCommand, context_settings={"ignore_unknown_options": True})(ctl)
@@ -182,7 +183,7 @@ def dump_log(context: typer.Context) -> None:
     raise typer.Exit(EXIT_USAGE if status and is_usage_error(context.args) else status)
 
 
-@commands.command(name="format")
+@commands.command(name="format", cls=PlainHelpCommand)
 def format_directories(
     cluster_id: Annotated[str, typer.Option("--cluster-id", "-t", help="Cluster ID. Generate one with kafkalab random-uuid.")],
     config: Annotated[Path, typer.Option("--config", "-c", metavar="FILE", help="The node's server.properties.")],
@@ -335,7 +336,7 @@ def scenario(
 commands.command()(lesson)
 commands.add_typer(exercise_commands, name="exercise")
 add_record_files(commands)
-commands.command(name="copy")(copy_command)
+commands.command(name="copy", cls=PlainHelpCommand)(copy_command)
 add_tools(commands)
 
 

@@ -11,6 +11,7 @@ from typer.core import TyperGroup
 
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, Given, takes_cluster_options
 from kafkalab.cli.log_level import LogLevel, set_up_log
+from kafkalab.cli.plain_help import PlainHelpCommand
 
 _PROJECT_OPTIONS: Final = ("-f", "--file", "--env-file", "--profile", "-p", "--project-name", "--project-directory")
 FORWARDED: Final = frozenset(
@@ -58,7 +59,7 @@ RelayPort = Annotated[
 Headless = Annotated[bool, typer.Option("--headless", help="Do not open the app. The data is temporary unless you set --data-dir.")]
 
 
-@compose_commands.command(context_settings={"ignore_unknown_options": True})
+@compose_commands.command(cls=PlainHelpCommand, context_settings={"ignore_unknown_options": True})
 @takes_cluster_options
 def up(
     given: Given,
@@ -128,7 +129,7 @@ def override(
         typer.echo(command.override(relay_host, relay_port))
 
 
-@compose_commands.command()
+@compose_commands.command(cls=PlainHelpCommand)
 @takes_cluster_options
 def cluster(
     given: Given,

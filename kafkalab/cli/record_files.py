@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
+from kafkalab.cli.plain_help import PlainHelpCommand
+
 if TYPE_CHECKING:
     from kafkalab.records.formats import FormatChoice
 
 _RATE_MAX: Final = 1_000_000_000
-_READING: Final = "File parsing"
 _FORMATS: Final = "Formats and schemas"
 _FORMAT_HELP: Final = "auto, text, json, int16, int32, int64, hex, messagepack, a schema file, or registry[:SUBJECT]."
 
@@ -43,7 +44,7 @@ Registry = Annotated[
 
 
 def add_record_files(commands: typer.Typer) -> None:
-    commands.command(name="import")(import_file)
+    commands.command(name="import", cls=PlainHelpCommand)(import_file)
     commands.command(name="export")(export_file)
 
 
@@ -63,27 +64,20 @@ def import_file(
         str,
         typer.Option(
             help="File layout: auto (detect it), records (with key and value), values (one per object or row) or lines.",
-            rich_help_panel=_READING,
         ),
     ] = "auto",
-    delimiter: Annotated[
-        str, typer.Option(metavar="CHAR", help="CSV delimiter: a single character, or tab.", rich_help_panel=_READING)
-    ] = "",
-    header_row: Annotated[
-        int | None, typer.Option(min=1, metavar="LINE", help="Line number of the header row.", rich_help_panel=_READING)
-    ] = None,
-    no_header: Annotated[bool, typer.Option("--no-header", help="Treat the first row as data.", rich_help_panel=_READING)] = False,
-    columns: Annotated[str, typer.Option(metavar="NAME,…", help="Column names, for example key,value.", rich_help_panel=_READING)] = "",
-    text_columns: Annotated[
-        str, typer.Option(metavar="NAME,…", help="Columns to keep as strings (* for all).", rich_help_panel=_READING)
-    ] = "",
-    key_field: Annotated[str, typer.Option(metavar="NAME", help="Value field to use as the record key.", rich_help_panel=_READING)] = "",
+    delimiter: Annotated[str, typer.Option(metavar="CHAR", help="CSV delimiter: a single character, or tab.")] = "",
+    header_row: Annotated[int | None, typer.Option(min=1, metavar="LINE", help="Line number of the header row.")] = None,
+    no_header: Annotated[bool, typer.Option("--no-header", help="Treat the first row as data.")] = False,
+    columns: Annotated[str, typer.Option(metavar="NAME,…", help="Column names, for example key,value.")] = "",
+    text_columns: Annotated[str, typer.Option(metavar="NAME,…", help="Columns to keep as strings (* for all).")] = "",
+    key_field: Annotated[str, typer.Option(metavar="NAME", help="Value field to use as the record key.")] = "",
     encoding: Annotated[
-        str, typer.Option(help="Character encoding, for example cp1252. Used if the file has no byte order mark.", rich_help_panel=_READING)
+        str, typer.Option(help="Character encoding, for example cp1252. Used if the file has no byte order mark.")
     ] = "utf-8",
     accept: Annotated[
         list[str] | None,
-        typer.Option(metavar="WARNING", help="Warning to ignore, for example mixed-columns. Can be repeated.", rich_help_panel=_READING),
+        typer.Option(metavar="WARNING", help="Warning to ignore, for example mixed-columns. Can be repeated."),
     ] = None,
     key_format: KeyFormat = "text",
     value_format: ValueFormat = "text",
