@@ -71,6 +71,9 @@ def _has_usable_stderr() -> bool:
     """
     try:
         mode = os.fstat(2).st_mode
-        return os.isatty(2) or stat.S_ISREG(mode) or stat.S_ISFIFO(mode)
+        if not (stat.S_ISREG(mode) or stat.S_ISFIFO(mode)):
+            # Only a terminal has a size. On Windows, isatty is also true for the null device.
+            os.get_terminal_size(2)
     except OSError:
         return False
+    return True

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -54,6 +55,16 @@ def test_output_to_a_pipe_is_not_redirected(tmp_path: Path) -> None:
     path = tmp_path / "kafkalab.log"
     assert run(path, subprocess.PIPE) == ("None", "own\nchild\n")
     assert not path.exists()
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no openpty")
+def test_output_to_a_terminal_is_not_redirected(tmp_path: Path) -> None:
+    screen, terminal = os.openpty()
+    try:
+        assert run(tmp_path / "kafkalab.log", terminal)[0] == "None"
+    finally:
+        os.close(terminal)
+        os.close(screen)
 
 
 def test_a_large_log_is_rotated_at_the_start(tmp_path: Path) -> None:
