@@ -165,7 +165,7 @@ try-windows: $(STAMPS)/installers
 	$(BIN)/python packaging/windows/try_on_wine.py $(ARGS)
 
 try-linux: $(STAMPS)/installers
-	$(BIN)/python packaging/linux/try_in_bare_root.py
+	$(BIN)/python packaging/linux/try_in_bare_root.py $(ARGS)
 
 # Sequential even with -j, because each target uses all CPUs. A failure does not stop the run, so that one long run finds all failures.
 everything:
