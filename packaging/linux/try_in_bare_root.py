@@ -1,7 +1,7 @@
 """Tests the Linux packages on a minimal Debian 12 system, and compares their startup time with running from a source checkout.
 
 ``make try-linux`` runs this script as root on the output of ``make installers``. Each step prints a line, and the script exits at the first
-failure.
+failure. ``--journey`` runs only the steps in ``journey.py``, with the Debian package.
 """
 
 from __future__ import annotations
@@ -21,26 +21,22 @@ from typing import Final
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 import bundle  # requires the sys.path entry added above
+import journey
+import keyboard
 import make_installers
 import try_program
+from linux import bare_root
+from linux.bare_root import ROOT, in_root
+from linux.computer import Debian
 from trial import EXERCISE, STEP_TIMEOUT_S, Screen, done, require, solve_exercise, until
 
 from kafkalab.version import __version__
 
-TOOLS: Final = {"mmdebstrap": "mmdebstrap", "Xvfb": "xvfb"}
-ROOT: Final = bundle.BUILD / "bare-root"
-RELEASE: Final = "bookworm"
+JOURNEY: Final = "--journey"
 STARTS: Final = 5
 START_RATIO_MAX: Final = 1.3
 CLUSTER: Final = ROOT / "root" / ".local" / "share" / "kafkalab" / "cluster"
 """The app's cluster directory."""
-IN_ROOT: Final = ("env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8", "KAFKALAB_PORT=0")
-
-
-def in_root(*command: str) -> list[str]:
-    """Wrap a command to run in the minimal system. The linker needs ``/proc``, which is mounted only for this command."""
-    enter = 'mount -t proc proc "$0/proc" && exec chroot "$0" "$@"'
-    return ["unshare", "--mount", "sh", "-c", enter, str(ROOT), *IN_ROOT, *command]
 
 
 def start_to_painted_s(command: Sequence[str | Path]) -> float:
@@ -97,22 +93,12 @@ def try_archive(archive: Path) -> Path:
 
 
 def try_package(package: Path) -> None:
-    """Install, test and remove the Debian package."""
-    shutil.copy(package, ROOT / "tmp")
-    installs = in_root("DEBIAN_FRONTEND=noninteractive", "apt-get", "-y", "-qq", "--no-install-recommends")
-    bundle.run(*in_root("apt-get", "update", "-qq"))
-    bundle.run(*installs, "install", f"/tmp/{package.name}")
-    for path in ("bin/kafkalab", "share/applications/kafkalab.desktop", "share/icons/hicolor/scalable/apps/kafkalab.svg"):
-        require((ROOT / "usr" / path).exists(), f"{path} is missing from the package")
-    use("kafkalab", bundle.BUILD / "package.png")
-    create = 'kafka-topics.sh --bootstrap-server "$KAFKA_BOOTSTRAP_SERVERS" --command-config "$KAFKA_COMMAND_CONFIG" --create --topic a'
-    bundle.run(*in_root("kafkalab", "exec", "--secure", "--", "sh", "-c", create))
-    done("the package was installed and ran successfully")
-    bundle.run(*installs, "remove", "kafkalab")
-    left = [path for path in (ROOT / "usr").rglob("*kafkalab*") if path.is_file()]
-    require(not left, f"removing the package left files behind: {left[:5]}")
-    require((CLUSTER / "cluster.json").exists(), "removing the package deleted the cluster's data")
-    done("the package was removed, and the cluster's data was kept")
+    """Take the journey with the Debian package."""
+    computer = Debian(package)
+    try:
+        journey.run(computer, bundle.BUILD / "journey-linux")
+    finally:
+        computer.shut_down()
 
 
 def compare_starts(program: Path) -> None:
@@ -129,20 +115,18 @@ def compare_starts(program: Path) -> None:
     done(words)
 
 
-def main() -> None:
+def main(arguments: list[str]) -> None:
     """Run all steps."""
     archive = make_installers.DIST / f"KafkaLab-{__version__}-linux-x64.tar.gz"
     package = make_installers.DIST / f"kafkalab_{__version__}_amd64.deb"
     require(archive.exists() and package.exists(), "the Linux packages have not been built: run make installers ARGS=linux")
-    make_installers.install_tools(TOOLS)
-    shutil.rmtree(ROOT, ignore_errors=True)
-    bundle.run("mmdebstrap", "--quiet", "--variant=minbase", RELEASE, ROOT)
-    (ROOT / "etc" / "hosts").write_text("127.0.0.1 localhost\n", encoding="utf-8")  # Normally written by the Debian installer.
+    make_installers.install_tools({**bare_root.TOOLS, **keyboard.TOOLS})
+    bare_root.create()
     done("created a minimal root file system")
-    program = try_archive(archive)
-    compare_starts(program)
+    if JOURNEY not in arguments:
+        compare_starts(try_archive(archive))
     try_package(package)
 
 
 if __name__ == "__main__":
-    main()
+    main(sys.argv[1:])

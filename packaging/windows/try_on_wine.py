@@ -2,7 +2,8 @@
 
 Run this script with ``make try-windows``. Each step prints a line, and the script exits at the first failure. With ``--if-available``, an
 unresponsive package registry causes the script to print a notice and exit successfully. ``--setup-only`` runs only the steps in
-``try_setup.py``, which do not need a KafkaLab build. ``--short`` stops after the first cluster test.
+``try_setup.py``, which do not need a KafkaLab build. ``--short`` stops after the first cluster test. ``--journey`` runs only
+the steps in ``journey.py``.
 """
 
 from __future__ import annotations
@@ -23,28 +24,28 @@ from typing import Final
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 import bundle  # requires the sys.path entry added above
+import journey
 import make_installers
 from confluent_kafka import Consumer, KafkaException, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
+from keyboard import MAIN_WINDOW, Keyboard
 from trial import EXERCISE, STEP_TIMEOUT_S, Screen, done, require, solve_exercise, until
-from windows import build, try_setup, wine
+from windows import build, installation, try_setup, wine
+from windows.computer import Windows
 from windows.wine import Program
 
 HERE: Final = Path(__file__).resolve().parent
 IF_AVAILABLE: Final = "--if-available"
 SETUP_ONLY: Final = "--setup-only"
 SHORT: Final = "--short"
+JOURNEY: Final = "--journey"
 DATA: Final = r"C:\Data with spaces\클러스터"
 DATA_FOLDER: Final = wine.DRIVE_C / "Data with spaces" / "클러스터"
 RECORDS: Final = 2_000
 LARGE_RECORD: Final = bytes(10_000)
 CLOSING_TIMEOUT_S: Final = 180.0
 """The timeout for shutting down a cluster. It is long because syncing files is slow under Wine."""
-UPDATE_TIMEOUT_S: Final = 600.0
-"""The timeout for an upgrade or reinstall. It is long because the installer removes thousands of files one by one."""
 BROKERS: Final = 3
-RUNS: Final = 3
-"""The installer's exit status if KafkaLab is running."""
 QUIET: Final = {"log_level": 0}
 """Suppresses client logs about connections lost when a broker is killed."""
 CLEAN_SHUTDOWN_FILE: Final = ".kafka_cleanshutdown"
@@ -59,19 +60,6 @@ if not os.path.exists("has-run"):
 
 
 # --- the setup ------------------------------------------------------------------------------------
-
-
-def install(setup: Path) -> Path:
-    """Run the installer silently, and return the install directory."""
-    wine.make_stand_ins(bundle.WINDOWS.folder / "python")
-    refuse_bad_disks(setup)
-    status = Program(setup, "/S").end()
-    found = list(wine.DRIVE_C.glob("users/*/AppData/Local/Programs/KafkaLab"))
-    require(status == 0 and len(found) == 1 and (found[0] / "KafkaLab.exe").exists(), f"the installer exited with status {status}")
-    require(bool(list(wine.PREFIX.rglob("KafkaLab.lnk"))), "the Start menu entry is missing")
-    done("the silent installation succeeded")
-    wine.adapt_numpy(found[0] / "python")
-    return found[0]
 
 
 def refuse_bad_disks(setup: Path) -> None:
@@ -102,38 +90,10 @@ def refuse_while_running(setup: Path, program: Path) -> None:
     for what, command in {"updated": (setup, "/S"), "removed": uninstaller}.items():
         status = Program(*command).end()
         require(
-            status == RUNS and (program / "bin" / "kafkalab.exe").exists(),
+            status == try_setup.RUNS and (program / "bin" / "kafkalab.exe").exists(),
             f"KafkaLab was {what} while it was running (exit status {status})",
         )
     done("updating and uninstalling were blocked while KafkaLab was running")
-
-
-def update(setup: Path, program: Path) -> None:
-    """Check that an upgrade replaces KafkaLab's files, and keeps clusters and settings."""
-    kept, before = files_of_user(), set(program.rglob("*"))
-    module = program / "python" / "Lib" / "site-packages" / "kafkalab" / "version.py"
-    module.write_text("of an older version", encoding="utf-8")
-    status = Program(setup, "/S").end(UPDATE_TIMEOUT_S)
-    require(status == 0 and "__version__" in module.read_text(encoding="utf-8"), f"the update exited with status {status}")
-    require(set(program.rglob("*")) == before, "the update changed the set of installed files")
-    require(len(kept) > 10 and files_of_user() == kept, "the update changed clusters or settings")
-    done(f"the update kept all {len(kept)} cluster and settings files")
-
-
-def files_of_user() -> dict[str, bytes]:
-    """The app's cluster, settings and log files."""
-    (folder,) = wine.DRIVE_C.glob("users/*/AppData/Local/kafkalab")
-    return {str(path.relative_to(folder)): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
-
-
-def uninstall(program: Path) -> None:
-    """Uninstall KafkaLab but keep its data."""
-    kept = files_of_user()
-    Program(program / "uninstall.exe", "/S").end()
-    until(lambda: not program.exists(), f"{program} was not removed")
-    require(not list(wine.PREFIX.rglob("KafkaLab.lnk")), "the Start menu entry was not removed")
-    require(files_of_user() == kept, "uninstalling deleted the app's cluster")
-    done("KafkaLab was uninstalled, and its data was kept")
 
 
 # --- clusters for clients from outside --------------------------------------------------------------
@@ -313,10 +273,6 @@ def try_run(program: Path) -> None:
     launcher = program / "bin" / "kafkalab.exe"
     script = wine.DRIVE_C / "fails_on_restart.py"
     script.write_text(FAILS_ON_RESTART, encoding="utf-8")
-    # The control API's server asks for the system's name. Wine 8 crashes on that WMI query, and Python works without the module.
-    modules = list((program / "python").rglob("_wmi.pyd"))
-    for module in modules:
-        module.rename(module.with_suffix(".hidden"))
     cluster, _ = serve(program, "--brokers", "1", "--controllers", "1", folder=r"C:\run")
     command = Program(launcher, "run", "--", wine.windows_path(program / "python" / "python.exe"), script.name, folder=wine.DRIVE_C)
     command.wait_for("^started")
@@ -326,8 +282,6 @@ def try_run(program: Path) -> None:
     require(status == 1 and f"{script.name}:6" in "".join(command.said), f"run exited with status {status}: {command.said[-10:]}")
     wine.kill_all()
     cluster.end()
-    for module in modules:
-        module.with_suffix(".hidden").rename(module)
     done("run restarted a program, and reported its exception")
 
 
@@ -412,7 +366,8 @@ class Window:
 
     def __init__(self, screen: Screen, language: str) -> None:
         self._screen = screen
-        (entry,) = wine.PREFIX.rglob("KafkaLab.lnk")
+        self.keyboard = Keyboard(screen)
+        (entry,) = installation.start_menu_entries()
         Program("start", "/unix", entry, display=screen.display, variables={"LANGUAGE": language})
         until(screen.is_painted, "the window did not appear")
         self._said_before = self._log().rfind("[NodeStopped")
@@ -428,32 +383,19 @@ class Window:
         """Whether the text has been logged ``times`` times since the app was opened."""
         return self._log()[self._said_before + 1 :].count(what) >= times
 
-    def use(self, *actions: object) -> str:
-        """Run xdotool to find windows, focus them or press keys."""
-        environment = {**os.environ, "DISPLAY": self._screen.display}
-        return subprocess.run(["xdotool", *map(str, actions)], env=environment, check=False, capture_output=True, text=True).stdout
-
     def kill_broker_2(self) -> bool:
-        """Kill broker 2 from the command palette. Returns False if the app was not ready for keyboard input."""
-        # There is no window manager, so set the keyboard focus explicitly.
-        self.use("search", "--onlyvisible", "--name", "KafkaLab", "windowfocus")
-        self.use("key", "Escape", "ctrl+k", "sleep", 2)
-        self.use("type", "kill broker 2")
-        self.use("sleep", 1, "key", "Return", "sleep", 2)
-        return self.said("broker 2 killed")
+        """Kill broker 2 from the command palette, unless that has happened. Returns whether it has."""
+        if self.said("broker 2 killed"):
+            return True
+        self.keyboard.use_palette("kill broker 2")
+        return False
 
     def start_again(self, program: Path) -> None:
         """Start a second instance of the app, and use it to bring this window to the front."""
         second = Program(program / "KafkaLab.exe", display=self._screen.display)
-        windows: list[str] = []
-
-        def is_asked() -> bool:
-            # This pattern matches only the second instance, because the first window's title also includes its cluster name.
-            windows[:] = self.use("search", "--onlyvisible", "--name", "^KafkaLab$").split()
-            return bool(windows)
-
-        until(is_asked, "the second instance did not show a prompt")
-        self.use("windowfocus", windows[-1], "sleep", 1, "key", "Return")
+        # This pattern matches only the second instance, because the first window's title also includes its cluster name.
+        self.keyboard.focus("^KafkaLab$")
+        self.keyboard.press("Return")
         require(second.end() == 0, "the second instance did not exit")
 
 
@@ -461,11 +403,10 @@ def try_window(program: Path, picture: Path) -> None:
     """Open the app, kill a broker from the command palette, and log off. Then check that the app reopens the same cluster on the next
     start.
     """
-    (user,) = wine.DRIVE_C.glob("users/*/AppData/Local")
-    cluster = user / "kafkalab" / "cluster"
+    cluster = Windows.places.cluster
     with Screen() as screen:
         window = Window(screen, "en")
-        until(window.kill_broker_2, "the command palette did not kill broker 2", interval_s=0)
+        until(window.kill_broker_2, "the command palette did not kill broker 2", interval_s=5)
         until(lambda: window.said("broker 2 fenced"), "broker 2 was not fenced")
         screen.picture().save(picture)
         done(f"the app opened, and the command palette killed a broker: {picture}")
@@ -476,11 +417,13 @@ def try_window(program: Path, picture: Path) -> None:
         identity = (cluster / "cluster.json").read_bytes()
         done("logging off shut down the app's cluster gracefully")
         window = Window(screen, "ko")
-        window.use("key", "ctrl+3")
+        window.keyboard.focus(MAIN_WINDOW)
+        window.keyboard.press("ctrl+3")
         window.start_again(program)
         screen.picture().save(picture.with_stem("records-ko"))
         done("the second instance activated the existing window")
-        window.use("key", "alt+F4")
+        window.keyboard.focus(MAIN_WINDOW)
+        window.keyboard.press("alt+F4")
         until(lambda: window.said("controller 101 stopped"), "the app did not shut down")
         until(lambda: not screen.is_painted(), "the window did not close")
         require_clean(cluster)
@@ -489,11 +432,21 @@ def try_window(program: Path, picture: Path) -> None:
     wine.kill_all()
 
 
-def try_program(*, is_short: bool) -> None:
+def try_program(arguments: list[str]) -> None:
     """Build, install, test and uninstall KafkaLab."""
+    is_short = SHORT in arguments
     setup = build.build_for_trial(wine.FOLDER / "KafkaLab-setup.exe")
     done(f"built the installer ({setup.stat().st_size / 1000000.0:.0f} MB, fast compression)")
-    program = install(setup)
+    if not is_short:
+        journey.run(Windows(setup), bundle.BUILD / "journey-windows")
+        wine.kill_all()
+        if JOURNEY in arguments:
+            return
+        unit_tests.fetch_packages()
+    refuse_bad_disks(setup)
+    installation.install(setup)
+    done("the silent installation succeeded")
+    program = installation.PROGRAM
     import_all(program)
     try_cluster(setup, program)
     if is_short:
@@ -509,10 +462,6 @@ def try_program(*, is_short: bool) -> None:
     try_exercise(program)
     try_console(program)
     try_window(program, wine.FOLDER / "window.png")
-    update(setup, program)
-    uninstall(program)
-    require(Program(setup, "/S").end(UPDATE_TIMEOUT_S) == 0, "reinstalling failed after KafkaLab was uninstalled")
-    wine.adapt_numpy(program / "python")
     try_setup.remove_with_data(program)
 
 
@@ -520,13 +469,15 @@ def main(arguments: list[str]) -> None:
     """Run all steps."""
     shutil.rmtree(wine.FOLDER, ignore_errors=True)
     wine.FOLDER.mkdir(parents=True)
+    os.environ["USER"] = journey.USER  # Wine names its user after this variable.
     try:
         make_installers.install_tools({**make_installers.TOOLS, **wine.TOOLS})
         try:
             wine.begin()
-            try_setup.run()
+            if JOURNEY not in arguments:
+                try_setup.run()
             if SETUP_ONLY not in arguments:
-                try_program(is_short=SHORT in arguments)
+                try_program(arguments)
         finally:
             wine.kill_all()
     except bundle.NotFetched as failure:

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
+import bundle
 from trial import done, require, until
 from windows import build, wine
 from windows.own_files import LIST, PACKAGES
@@ -14,14 +15,20 @@ from windows.wine import Program
 
 FOREIGN_FOLDER: Final = 5
 """The exit status of the installer and uninstaller for a directory that does not belong to KafkaLab."""
+RUNS: Final = 3
+"""Their exit status if KafkaLab is running."""
 CLUSTERS_LEFT: Final = 6
+OLD_PYTHON: Final = "python/python313.dll"
+WAITS: Final = """
+#include <stdio.h>
+int main(void) { puts("running"); fflush(stdout); getchar(); puts("OK exit"); }
+"""
 COMMON: Final = ("KafkaLab.exe", "bin/kafkalab.exe", "licenses/kafkalab/LICENSE", "python/Lib/os.py", f"{PACKAGES}kafkalab/version.py")
-OLD: Final = dict.fromkeys((*COMMON, "bin/kafka-topics.sh", f"{PACKAGES}lark/parsers/earley.pyc"), "old")
-NEW: Final = dict.fromkeys((*COMMON, "bin/kafka-newer.sh"), "new")
+OLD: Final = dict.fromkeys((*COMMON, OLD_PYTHON, "bin/kafka-topics.sh", f"{PACKAGES}lark/parsers/earley.pyc"), "old")
+NEW: Final = dict.fromkeys((*COMMON, "python/python314.dll", "bin/kafka-newer.sh"), "new")
 UNLISTED: Final = {
     **OLD,
     "uninstall.exe": "old",
-    "python/python313.dll": "old",
     "python/Lib/__pycache__/os.cpython-313.pyc": "old",
     "licenses/lark/LICENSE": "old",
     f"{PACKAGES}lark-1.0.dist-info/licenses/LICENSE": "old",
@@ -72,6 +79,8 @@ def run() -> None:
     _update_and_remove(new, folder)
     done("user files in the installation directories were kept after updating and uninstalling")
 
+    _refuse_while_older_python_runs(old, new)
+
     _update_and_remove(new, _write(wine.DRIVE_C / "Unlisted", UNLISTED))
     done("user files were also kept in an installation without a file list")
 
@@ -96,6 +105,24 @@ def remove_with_data(program: Path) -> None:
     require(status == 0 and not (program / "KafkaLab.exe").exists(), f"the uninstaller exited with status {status}")
     _require_only(data, USERS_DATA)
     done("KafkaLab was uninstalled with its clusters and settings, and user files in the same directories were kept")
+
+
+def _refuse_while_older_python_runs(old: Path, new: Path) -> None:
+    folder = wine.DRIVE_C / "Running"
+    require(_set_up(old, folder) == 0, "the installer rejected a new directory")
+    # Windows protects a running program's file in the same way as a loaded library.
+    library = folder / OLD_PYTHON
+    source = _write(wine.FOLDER, {"waits.c": WAITS}) / "waits.c"
+    bundle.run(build.GCC, "-o", library, source)
+    running = Program(library)
+    running.wait_for("^running")
+    status = _set_up(new, folder)
+    require(status == RUNS, f"updating a running KafkaLab with an older Python exited with status {status}")
+    _require_only(folder, {**OLD, OLD_PYTHON: None, LIST: None, "uninstall.exe": None})
+    running.order("exit")
+    running.end()
+    _update_and_remove(new, folder)
+    done("an update was refused while an older Python was in use, and removed that Python afterwards")
 
 
 def _data_folder() -> Path:
