@@ -15,9 +15,9 @@ from windows import installation, registry, wine
 from windows.installation import DATA, HOME, PROGRAM
 from windows.wine import Program
 
-USERS_PATH: Final = ";".join(rf"%USERPROFILE%\도구\tool {number}" for number in range(50))
+LONG_PATH: Final = ";".join(rf"%USERPROFILE%\도구\tool {number}" for number in range(50))
 """This is longer than the 1,024 characters of a string in NSIS."""
-EXTENDED_PATH: Final = f"{USERS_PATH};{wine.windows_path(PROGRAM / 'bin')}"
+ENTRY: Final = wine.windows_path(PROGRAM / "bin")
 OTHER_PYTHON: Final = wine.DRIVE_C / "Python313"
 OTHER_VERSION: Final = "3.13"
 
@@ -33,22 +33,25 @@ class Windows:
         self._app: Program | None = None
 
     def install(self) -> None:
-        registry.set_path(USERS_PATH)
+        registry.set_path(LONG_PATH)
         installation.install(self._setup, "/ADDTOPATH")
-        registry.require_path(EXTENDED_PATH, "after the installation")
-        done(f"the installer appended its entry to a PATH of {len(USERS_PATH)} characters")
+        registry.require_path(f"{LONG_PATH};{ENTRY}", "after the installation")
+        done(f"the installer appended its entry to a PATH of {len(LONG_PATH)} characters")
+        # Wine 8 itself cuts off a long PATH when it builds an environment.
+        registry.set_path(ENTRY)
 
     def update(self) -> None:
         kept = installation.files_of_user()
         installation.update(self._setup)
         require(installation.files_of_user() == kept, "the update changed clusters or settings")
-        registry.require_path(EXTENDED_PATH, "after the update")
+        registry.require_path(ENTRY, "after the update")
 
     def uninstall(self) -> None:
         kept = installation.files_of_user()
+        registry.set_path(f"{ENTRY};{LONG_PATH}")
         installation.uninstall()
         require(installation.files_of_user() == kept, "uninstalling changed clusters or settings")
-        registry.require_path(USERS_PATH, "after uninstalling")
+        registry.require_path(LONG_PATH, "after uninstalling")
 
     def install_python(self) -> str:
         target = bundle.WINDOWS
@@ -65,8 +68,9 @@ class Windows:
         return wine.windows_path(OTHER_PYTHON / "python.exe")
 
     def open_app(self, screen: Screen) -> None:
-        (entry,) = installation.start_menu_entries()
-        self._app = Program("start", "/wait", "/unix", entry, display=screen.display, variables={"LANGUAGE": "en"})
+        # Wine stores a shortcut's target in the ANSI code page, which turns the user's name into question marks.
+        start = ("start", "/wait", wine.windows_path(PROGRAM / "KafkaLab.exe"))
+        self._app = Program(*start, display=screen.display, variables={"LANGUAGE": "en"}, folder=HOME)
 
     def close_app(self, keyboard: Keyboard) -> None:
         assert self._app is not None

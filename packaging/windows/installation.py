@@ -18,15 +18,18 @@ SETUP_TIMEOUT_S: Final = 1_800.0
 """This is long because the installer writes and removes thousands of files one by one."""
 
 
-def install(setup: Path, *options: str) -> None:
-    """Run the installer silently, and adapt the installation to Wine."""
+def install(setup: Path, *options: str, program: Path = PROGRAM) -> None:
+    """Run the installer silently, and adapt the installation to Wine.
+
+    :param program: the directory in which the installation is expected.
+    """
     wine.make_stand_ins(bundle.WINDOWS.folder / "python")
     status = Program(setup, "/S", *options).end(SETUP_TIMEOUT_S)
     require(status == 0, f"the installer exited with status {status}")
-    require((PROGRAM / "KafkaLab.exe").exists(), f"KafkaLab is not in {PROGRAM}")
+    require((program / "KafkaLab.exe").exists(), f"KafkaLab is not in {program}")
     require(bool(start_menu_entries()), "the Start menu entry is missing")
-    wine.adapt_numpy(PROGRAM / "python")
-    remove_wmi(PROGRAM / "python")
+    wine.adapt_numpy(program / "python")
+    remove_wmi(program / "python")
 
 
 def remove_wmi(python: Path) -> None:

@@ -444,9 +444,10 @@ def try_program(arguments: list[str]) -> None:
             return
         unit_tests.fetch_packages()
     refuse_bad_disks(setup)
-    installation.install(setup)
+    # Wine cannot start a shortcut whose target is in the Korean user's directory.
+    program = wine.DRIVE_C / "KafkaLab"
+    installation.install(setup, f"/D={wine.windows_path(program)}", program=program)
     done("the silent installation succeeded")
-    program = installation.PROGRAM
     import_all(program)
     try_cluster(setup, program)
     if is_short:
