@@ -36,6 +36,8 @@ FAILURE: Final = r"KeyError: 'total'.* billing\.py:11"
 PAINTING_S: Final = 3.0
 """Files and commands show a change before the window does. Only the screenshots depend on this time."""
 RETRY_INTERVAL_S: Final = 2.0
+COMMAND_TIMEOUT_S: Final = 600.0
+"""Checking an exercise starts several clusters, which takes minutes under Wine on a busy machine."""
 
 
 class Ended(NamedTuple):

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 import bundle
-from journey import USER, Ended, Places
+from journey import COMMAND_TIMEOUT_S, USER, Ended, Places
 from keyboard import MAIN_WINDOW, Keyboard
 from linux.bare_root import ROOT, apt_get, in_root
 from trial import STEP_TIMEOUT_S, Screen, done, require
@@ -73,7 +73,7 @@ class Debian:
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             encoding="utf-8",
-            timeout=STEP_TIMEOUT_S,
+            timeout=COMMAND_TIMEOUT_S,
             check=False,
         )
         return Ended(ended.returncode, ended.stdout)

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 import bundle
-from journey import Ended, Places
+from journey import COMMAND_TIMEOUT_S, Ended, Places
 from keyboard import MAIN_WINDOW, Keyboard
 from trial import Screen, done, require
 from windows import installation, registry, wine
@@ -82,4 +82,4 @@ class Windows:
     def run(self, line: str, folder: Path) -> Ended:
         # Wine builds each first process's environment from the registry, as Windows does for a new terminal.
         shell = Program("cmd", "/c", line, folder=folder)
-        return Ended(shell.end(), "\n".join(shell.said))
+        return Ended(shell.end(COMMAND_TIMEOUT_S), "\n".join(shell.said))
