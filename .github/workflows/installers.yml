@@ -45,7 +45,7 @@ jobs:
         # KafkaLab.exe, kafkalab.exe and the uninstaller are signed before packaging, and the installer afterwards.
         env:
           PLATFORM: ${{ matrix.platform }}
-          KAFKALAB_SIGN_STORETYPE: ${{ secrets.WINDOWS_SIGN_STORETYPE }}
+          KAFKALAB_SIGN_STORETYPE: ${{ matrix.platform == 'windows' && secrets.WINDOWS_SIGN_STORETYPE || '' }}
           KAFKALAB_SIGN_KEYSTORE: ${{ secrets.WINDOWS_SIGN_KEYSTORE }}
           KAFKALAB_SIGN_STOREPASS: ${{ secrets.WINDOWS_SIGN_STOREPASS }}
           KAFKALAB_SIGN_ALIAS: ${{ secrets.WINDOWS_SIGN_ALIAS }}
