@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
+from pathlib import Path
 
 import pytest
 from confluent_kafka import KafkaError, Producer, TopicPartition
@@ -112,7 +113,7 @@ def directories(lab: Lab, broker_id: int) -> dict[str, dict[tuple[str, int, bool
     with RawClient(address) as client:
         results = client.ask(ApiKey.DESCRIBE_LOG_DIRS, 4, {"topics": None}).results
     return {
-        result.log_dir.rsplit("/", 1)[-1]: Errors(result.error_code)
+        Path(result.log_dir).name: Errors(result.error_code)
         if result.error_code
         else {(t.name, p.partition_index, p.is_future_key): p.offset_lag for t in result.topics for p in t.partitions}
         for result in results
@@ -159,7 +160,7 @@ def test_a_broker_loses_a_directory_and_continues(isolation: Isolation) -> None:
             lab.wait_until_healthy(WAIT_S)
             assert {i for i in range(6) if where(lab, 2, "t", i) == "dir-2"} == lost
         told = [event for event in events.drain(100_000)[0] if isinstance(event, LogDirectoryFailed)]
-        assert [(event.node_id, event.directory.rsplit("/", 1)[-1]) for event in told] == [(2, "dir-2")]
+        assert [(event.node_id, Path(event.directory).name) for event in told] == [(2, "dir-2")]
         events.close()
 
 
