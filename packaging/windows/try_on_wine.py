@@ -442,7 +442,6 @@ def try_program(arguments: list[str]) -> None:
         wine.kill_all()
         if JOURNEY in arguments:
             return
-        unit_tests.fetch_packages()
     refuse_bad_disks(setup)
     # Wine cannot start a shortcut whose target is in the Korean user's directory.
     program = wine.DRIVE_C / "KafkaLab"
