@@ -23,9 +23,15 @@ READY = re.compile(r"READY bootstrap=([\d.:,]+) seconds=(\d+\.\d\d)")
 
 
 def serve(*arguments: str) -> subprocess.Popen[str]:
-    return subprocess.Popen(
-        [sys.executable, "-m", "kafkalab", "serve", *arguments], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
-    )
+    # On Windows, Ctrl+Break reaches a whole process group.
+    flags = subprocess.CREATE_NEW_PROCESS_GROUP if sys.platform == "win32" else 0
+    command = [sys.executable, "-m", "kafkalab", "serve", *arguments]
+    return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, creationflags=flags)
+
+
+def ask_to_stop(process: subprocess.Popen[str]) -> None:
+    """On Windows, ``terminate()`` would kill the process."""
+    process.send_signal(signal.CTRL_BREAK_EVENT if sys.platform == "win32" else signal.SIGTERM)
 
 
 def until_ready(process: subprocess.Popen[str]) -> list[str]:
@@ -147,7 +153,7 @@ def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
     for count in (2, 3):
         with serve(*arguments, "--log-dirs", str(count)) as process:
             until_ready(process)
-            process.terminate()
+            ask_to_stop(process)
             _, err = process.communicate(timeout=60)
         assert process.returncode == 0, err
         found = sorted(path.parent.name for path in (tmp_path / "node-1").glob("*/meta.properties"))
