@@ -69,6 +69,8 @@ def interrupt_four_times(job):
     for number in range(4):
         job.expect(f"prompt {number}")
         job.type(b"\x03")
+    job.expect("last prompt")
+    job.type(b"q")
 
 
 def suspend_and_type(job):
@@ -157,6 +159,9 @@ signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])
 for number in range(4):
     note("prompt", number)
     signal.sigwait([signal.SIGINT])
+# The terminal sends the signal before it decides whether to echo the key, so echo must stay off until another key has arrived.
+note("last prompt")
+os.read(0, 1)
 termios.tcsetattr(0, termios.TCSANOW, before)
 """
 # As with Yarn, the launcher exits at once on Ctrl+C. Any further signal would end the service before it has closed.
@@ -210,7 +215,7 @@ CASES = {
     "launcher": Case(LAUNCHER, ["launched", "ready", "closed"], WITH_KEYBOARD, types(b"\x03")),
     "script": Case(INTERRUPTED, ["ready", "trapped"], ("terminal",), types(b"\x03"), script="trap 'echo trapped >&9' INT; \"$@\""),
     "loop": Case(INTERRUPTED, ["ready"], ("terminal", "pipe"), types(b"\x03"), script='"$@"; echo continued >&9', needs="bash"),
-    "line editor": Case(LINE_EDITOR, [f"prompt {number}" for number in range(4)], ("terminal",), interrupt_four_times),
+    "line editor": Case(LINE_EDITOR, [*(f"prompt {number}" for number in range(4)), "last prompt"], ("terminal",), interrupt_four_times),
     "leftovers": Case(LEAVES_PROCESSES, [], cleaned_up=frozenset({"worker"})),
 }
 
