@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping
 from typing import Any, Final, Protocol
 
@@ -108,6 +109,9 @@ def _on_membership(client: TrackedClient, sample: Sample) -> None:
         session.has_left = True
         session.disconnect(sample.connection, sample.at_ms)
         return
+    if session is latest and not session.has_left and sample.connection in client.instance.connections:
+        # The session is in use, although it seemed to end when a bootstrap connection closed.
+        session.ended_ms = math.inf
     if latest in (None, session) and session.protocol == "manual" and _continues_membership(sample):
         # The join was not seen, so the fetches before this heartbeat were the member's too.
         session.started_ms = min(session.started_ms, _opened_ms(row))

@@ -36,7 +36,7 @@ def committed_offset(application: Application, record: RecordPosition) -> int:
 def _as_of_now(application: Application, seen: SeenException, verdict: Verdict) -> ExceptionSummary:
     may_be_cause = _may_be_cause(application, seen, verdict)
     link = seen.link
-    if may_be_cause and _is_last(application, seen):
+    if may_be_cause and _is_last(application, seen) and _are_fetches_reported(seen):
         link = link.within(open_records(seen.instance, seen.summary.last_ms))
     summary = link.added_to(seen.summary)._replace(
         may_be_cause=may_be_cause,
@@ -45,6 +45,12 @@ def _as_of_now(application: Application, seen: SeenException, verdict: Verdict) 
     if summary.may_be_cause and summary.record is not None and committed_offset(application, summary.record) > summary.record.offset:
         return summary._replace(explanation=joined((summary.explanation, ALREADY_COMMITTED), " "))
     return summary
+
+
+def _are_fetches_reported(seen: SeenException) -> bool:
+    """Whether the brokers' reports have caught up with the captured fetches. Until then, the position lacks the latest records."""
+    positions = {partition: progress.position or 0 for partition, progress in partitions_read_by(seen.instance)}
+    return all(each.end_offset <= positions.get((each.topic, each.partition), 0) for each in seen.link.fetched)
 
 
 def _is_last(application: Application, seen: SeenException) -> bool:
