@@ -14,7 +14,7 @@ IN_ROOT: Final = ("env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root
 
 
 def create() -> None:
-    """Create the system anew."""
+    """Create the system, replacing the one from an earlier trial."""
     shutil.rmtree(ROOT, ignore_errors=True)
     bundle.run("mmdebstrap", "--quiet", "--variant=minbase", RELEASE, ROOT)
     (ROOT / "etc" / "hosts").write_text("127.0.0.1 localhost\n", encoding="utf-8")  # Normally written by the Debian installer.
