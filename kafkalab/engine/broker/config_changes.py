@@ -14,6 +14,7 @@ from kafkalab.engine.broker.config_resources import ConfigResourceType, broker_i
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.loggers import change_levels
 from kafkalab.engine.common.config import BROKER_CONFIGS, ConfigType, applicable, validate_dynamic_configs
+from kafkalab.engine.common.config.lists import edited_list
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.configs import Operation, result_row
 
@@ -138,11 +139,4 @@ def _apply(configs: dict[str, str], change: IncrementalAlterConfigsRequest.Confi
     if definition.type is not ConfigType.LIST:
         word = Operation(operation).name.lower()
         raise ApiError(Errors.INVALID_CONFIG, f"Config value {word} is not allowed for config key: {name}")
-    parts = [part for part in (configs.get(name, definition.default) or "").split(",") if part]
-    for item in change.value.split(","):
-        if operation == Operation.APPEND:
-            if item not in parts:
-                parts.append(item)
-        elif item in parts:
-            parts.remove(item)
-    configs[name] = ",".join(parts)
+    configs[name] = edited_list(configs.get(name, definition.default), change.value, appends=operation == Operation.APPEND)

@@ -18,6 +18,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config.lists import list_items, split_like_java
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.endpoints import (
     BROKER_LISTENER,
@@ -212,9 +213,12 @@ def _preference(plan: Endpoint) -> int:
 def planned(listener: Named, told: Mapping[str, Address] | None) -> Endpoint:
     """Resolve a listener's advertised address.
 
-    The configured address is used if there is one, and otherwise the bind address. A wildcard is replaced with this machine's address.
+    The configured address is used if there is one, and otherwise the bind address. A wildcard is replaced with this machine's address,
+    and port 0 with the listener's port.
     """
     advertised = (listener.host, listener.port) if told is None else told.get(listener.name)
+    if advertised is not None and advertised[1] == 0:
+        advertised = advertised[0], listener.port
     if advertised is not None and is_wildcard(advertised[0]):
         # Advertise this machine's address, because clients cannot connect to a wildcard address. This differs from Kafka, which rejects
         # 0.0.0.0 and replaces an empty host with the machine's host name.
@@ -333,7 +337,7 @@ def endpoints_in(config: Mapping[str, str], key: str) -> list[Named]:
     :raises ConfigError: if an entry is malformed.
     """
     found = []
-    for text in config[key].split(","):
+    for text in list_items(config[key]) or ("",):
         name, separator, address = text.strip().partition("://")
         host, colon, port = address.rpartition(":")
         host = host.removeprefix("[").removesuffix("]")
@@ -348,8 +352,7 @@ def protocol_map(config: Mapping[str, str]) -> dict[str, str]:
     if not config.get(PROTOCOLS, "").strip():
         return {name: name for name in KNOWN_PROTOCOLS}
     protocols = {}
-    # Java's split drops the empty items at the end.
-    for text in config[PROTOCOLS].rstrip(", \t").split(","):
+    for text in split_like_java(config[PROTOCOLS].strip(), r"\s*,\s*"):
         name, _, protocol = (part.strip() for part in text.partition(":"))
         if not name or protocol.upper() not in KNOWN_PROTOCOLS:
             raise refusal(

@@ -19,6 +19,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.loggers import change_levels
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.config import ConfigDefinition, ConfigType
+from kafkalab.engine.common.config.lists import edited_list
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller import configs
 from kafkalab.engine.controller.configs import DEFINITIONS, Changes, Operation, result_row
@@ -116,15 +117,7 @@ def _changed_value(definition: ConfigDefinition | None, name: str, operation: in
     if definition is None or definition.type is not ConfigType.LIST:
         raise ApiError(Errors.INVALID_CONFIG, f"Can't {Operation(operation).name} to key {name} because its type is not LIST.")
     base = definition.default if current is None else current
-    parts = [part for part in (base or "").split(",") if part]
-    # Mimic Java's String.split, which drops trailing empty items but returns one empty item for an empty string.
-    for item in (value or "").rstrip(",").split(","):
-        if operation == Operation.APPEND:
-            if item not in parts:
-                parts.append(item)
-        elif item in parts:
-            parts.remove(item)
-    return ",".join(parts)
+    return edited_list(base, value or "", appends=operation == Operation.APPEND)
 
 
 def error_response(

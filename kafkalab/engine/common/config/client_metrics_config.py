@@ -16,6 +16,7 @@ from kafkalab.engine.common.config.definition import (
     UpdateMode,
     index_by_name,
 )
+from kafkalab.engine.common.config.lists import split_like_java
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.patterns import pattern
 
@@ -115,8 +116,7 @@ def parse_client_metrics_configs(configs: Mapping[str, str]) -> MetricsSubscript
 
 
 def _parse_match(text: str) -> tuple[str, Callable[[str], bool]]:
-    # Match Java's String.split, which drops trailing empty strings.
-    parts = text.rstrip("=").split("=")
+    parts = split_like_java(text, "=")
     if len(parts) != 2 or parts[0].strip() not in MATCHED_PROPERTIES:
         raise ApiError(
             Errors.INVALID_CONFIG,

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from enum import Enum, IntEnum
 from typing import Final, Protocol
 
+from kafkalab.engine.common.config.lists import list_items
 from kafkalab.engine.common.values import ByFields
 
 ConfigValue = bool | int | float | str | tuple[str, ...] | None
@@ -340,8 +341,7 @@ class ConfigDefinition(ByFields):
                 raise self._type_error(given, f"Not a number of type {kind.name}")
             return float(trimmed)
         if kind is ConfigType.LIST:
-            # As in Kafka, remove duplicates and keep the first occurrence of each value.
-            return tuple(dict.fromkeys(item.strip() for item in text.split(","))) if text else ()
+            return list_items(text)
         return text
 
     def _type_error(self, text: str, why: str) -> ConfigError:

@@ -129,6 +129,7 @@ def test_without_a_controller_forwarded_resources_fail() -> None:
         ([("a", 7, "1")], Errors.INVALID_REQUEST, "Unknown operations type 7"),
         ([("log.cleanup.policy", APPEND, "nonsense")], Errors.INVALID_REQUEST, None),
         ([("log.cleanup.policy", APPEND, "compact")], Errors.NONE, None),
+        ([("log.cleanup.policy", APPEND, "compact,")], Errors.NONE, None),
     ],
 )
 def test_a_broker_validates_its_own_settings(changes: Any, error: Errors, message: str | None) -> None:

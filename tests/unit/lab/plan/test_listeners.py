@@ -193,3 +193,13 @@ def test_options_for_one_listener_are_rejected_where_there_are_two() -> None:
 
 def test_the_protocol_map_may_end_with_a_comma() -> None:
     assert listeners.protocol_map({"listener.security.protocol.map": "A:SSL, B:PLAINTEXT, "}) == {"A": "SSL", "B": "PLAINTEXT"}
+
+
+def test_a_listener_that_is_listed_twice_counts_once() -> None:
+    brokers, _ = listeners.configured_listeners({"listeners": "PLAINTEXT://localhost:7000, PLAINTEXT://localhost:7000"})
+    assert [listener.port for listener in brokers] == [7000]
+
+
+def test_an_advertised_port_of_zero_stands_for_the_bound_port() -> None:
+    endpoint = listeners.planned(listeners.Named("OUT", "localhost", 7000), {"OUT": ("kafka.test", 0)})
+    assert endpoint.advertised == ("kafka.test", 7000)
