@@ -25,6 +25,7 @@ class ShareFetchLimits(NamedTuple):
     max_bytes: int
     max_records: int
     is_exact: bool  # whether the acquire mode is record_limit
+    batch_size: int
     region_from: int
     admits: Callable[[int], bool]  # returns whether the given number of bytes fits within the client's quota
 
@@ -32,6 +33,7 @@ class ShareFetchLimits(NamedTuple):
 class AcquiredBatches(NamedTuple):
     records: bytes | FileRegion
     runs: list[OffsetRun]
+    boundaries: list[int]  # see RecordOffer
 
 
 ShareFetchResults = dict["FetchItem", AcquiredBatches | ApiError]
@@ -112,7 +114,15 @@ class WaitingShareFetch:
         if item not in self._results:
             try:
                 left = limits.max_bytes - size
-                return find_offer(share, max_records, left, is_exact=limits.is_exact, min_one=not size, region_from=limits.region_from)
+                return find_offer(
+                    share,
+                    max_records,
+                    left,
+                    is_exact=limits.is_exact,
+                    batch_size=limits.batch_size,
+                    min_one=not size,
+                    region_from=limits.region_from,
+                )
             except ApiError as error:
                 self._results[item] = error
             except DISK_ERRORS as error:
@@ -133,6 +143,6 @@ class WaitingShareFetch:
         if self._limits.admits(sum(len(offer.records) for offer in self._offers.values())):
             for item, offer in self._offers.items():
                 runs = self._shares[item].acquire(self._session.holder, offer.first, offer.end)
-                self._results[item] = AcquiredBatches(offer.records, runs)
+                self._results[item] = AcquiredBatches(offer.records, runs, offer.boundaries)
                 self._session.served(item, offer.first)
         self._respond(self._results)

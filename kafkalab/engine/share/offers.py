@@ -23,10 +23,11 @@ class RecordOffer(NamedTuple):
     end: int
     records: bytes | FileRegion
     has_more: bool  # whether the log has more records to read
+    boundaries: list[int]  # where the records that have never been delivered are split into ranges
 
 
 def find_offer(
-    share: SharePartition, max_records: int, max_bytes: int, *, is_exact: bool, min_one: bool, region_from: int
+    share: SharePartition, max_records: int, max_bytes: int, *, is_exact: bool, batch_size: int, min_one: bool, region_from: int
 ) -> RecordOffer | None:
     """Read the next records to deliver from a share-partition, or return None if there are none. The log is read in the same way as for a
     regular Fetch request.
@@ -54,8 +55,25 @@ def find_offer(
         if share.settings.reads_committed:
             _skip_aborted(share, first, read_end, records)
         if share.window.count_available(first, end):
-            return RecordOffer(first, end, records, read_end < bound)
+            boundaries = [] if is_exact else _batch_boundaries(log, max(first, share.window.end_offset), end, batch_size)
+            return RecordOffer(first, end, records, read_end < bound, boundaries)
     return None
+
+
+def _batch_boundaries(log: Log, first: int, end: int, batch_size: int) -> list[int]:
+    """Return the offsets at which to split a range so that each part but the last has whole batches and at least ``batch_size`` offsets.
+
+    :raises OSError, StorageError: if the log cannot be read.
+    """
+    boundaries: list[int] = []
+    offset = first + max(1, batch_size)
+    while offset < end and (batch := _batch_from(log, offset)) is not None and batch.base_offset < end:
+        if batch.base_offset < offset:
+            offset = batch.next_offset
+        else:
+            boundaries.append(batch.base_offset)
+            offset = batch.base_offset + max(1, batch_size)
+    return boundaries
 
 
 def _batch_from(log: Log, offset: int) -> BatchHeader | None:

@@ -5,13 +5,15 @@ v2 adds lock renewal (KIP-1222) and an acquire mode that strictly enforces ``max
 A request with epoch 0 opens a share session. Later requests list only the partitions that are added, removed or acknowledged.
 Acknowledgements are processed before the fetch, because they make room for more in-flight records.
 
-The ``batch_size`` hint is ignored. Acquired records are reported as offset ranges, and a new range starts wherever the delivery count
-changes. The logic is in :mod:`~kafkalab.engine.share.partition`.
+Acquired records are reported as offset ranges. A new range starts wherever the delivery count changes, and, among the records that are
+delivered for the first time, with the first batch after ``batch_size`` offsets. The logic is in :mod:`~kafkalab.engine.share.partition`.
 """
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from functools import partial
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.broker.sent_fetches import report_sent
@@ -94,6 +96,7 @@ def _fetch(
         max_bytes=max_bytes,
         max_records=request.max_records,
         is_exact=request.share_acquire_mode == RECORD_LIMIT,
+        batch_size=request.batch_size,
         region_from=REGION_BYTES_MIN if ctx.connection.sends_files else NO_REGIONS,
         admits=(lambda size_bytes: True) if ctx.quota is None else ctx.quota.admits_fetched,
     )
@@ -113,7 +116,7 @@ def _respond(services: BrokerServices, ctx: RequestContext, session: ShareSessio
             row |= error_fields(result)
             session.to_list[item.topic_id, item.key[1]] = None
         else:
-            row |= {"records": result.records, "acquired_records": _ranges(result.runs)}
+            row |= {"records": result.records, "acquired_records": _ranges(result.runs, result.boundaries)}
             ctx.connection.stats.fetched_bytes += len(result.records)
             services.replica_manager.fetched_bytes += len(result.records)
             if result.runs:
@@ -121,13 +124,20 @@ def _respond(services: BrokerServices, ctx: RequestContext, session: ShareSessio
     ctx.respond(response_of(services, ctx, session, rows))
 
 
-def _ranges(runs: list[OffsetRun]) -> list[ShareFetchResponse.AcquiredRecord.Body]:
+def _ranges(runs: list[OffsetRun], boundaries: list[int]) -> list[ShareFetchResponse.AcquiredRecord.Body]:
     ranges: list[ShareFetchResponse.AcquiredRecord.Body] = []
+    splits = set(boundaries)
     for run in runs:
-        if ranges and (ranges[-1]["last_offset"], ranges[-1]["delivery_count"]) == (run.first - 1, run.delivery_count):
-            ranges[-1]["last_offset"] = run.end - 1
-        else:
-            ranges.append({"first_offset": run.first, "last_offset": run.end - 1, "delivery_count": run.delivery_count})
+        inside = boundaries[bisect_right(boundaries, run.first) : bisect_left(boundaries, run.end)]
+        for first, end in pairwise([run.first, *inside, run.end]):
+            if (
+                ranges
+                and first not in splits
+                and (ranges[-1]["last_offset"], ranges[-1]["delivery_count"]) == (first - 1, run.delivery_count)
+            ):
+                ranges[-1]["last_offset"] = end - 1
+            else:
+                ranges.append({"first_offset": first, "last_offset": end - 1, "delivery_count": run.delivery_count})
     return ranges
 
 

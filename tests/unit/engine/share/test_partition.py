@@ -300,3 +300,28 @@ def test_outcomes_under_an_earlier_leader_are_reported_as_unknown(world: ShareWo
     world.states[0] = ShareState(start_offset=2, batches=(stored(4, 5, 4, 1),))
     world.member("a").take()
     assert (world.level().outcomes_from, world.level().has_complete_counts) == (6, False)
+
+
+@pytest.mark.parametrize(
+    ("fields", "ranges"),
+    [
+        ({"batch_size": 1}, [(0, 1, 1), (2, 4, 1), (5, 5, 1), (6, 9, 1)]),
+        ({"batch_size": 0}, [(0, 1, 1), (2, 4, 1), (5, 5, 1), (6, 9, 1)]),
+        ({"batch_size": 3}, [(0, 4, 1), (5, 9, 1)]),
+        ({"batch_size": 7}, [(0, 9, 1)]),
+        ({"batch_size": 1, **EXACT}, [(0, 9, 1)]),
+    ],
+)
+def test_the_batch_size_splits_new_records_between_batches(world: ShareWorld, fields, ranges) -> None:
+    world.add(2, 3, 1, 4)
+    assert world.member("a").take(**fields) == ranges
+
+
+def test_a_partition_is_listed_once_more_after_its_error_has_ended(world: ShareWorld) -> None:
+    member = world.member("a", partitions=(0, 1))
+    world.store_error = Errors.UNKNOWN_SERVER_ERROR
+    assert rows(member.fetch())[1].error_code != Errors.NONE
+    world.store_error = Errors.NONE
+    member.partitions = ()
+    assert rows(member.fetch())[1].error_code == Errors.NONE
+    assert 1 not in rows(member.fetch())
