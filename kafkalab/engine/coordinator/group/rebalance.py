@@ -152,14 +152,12 @@ class ClassicGroups:
             member.answer_join({"error_code": Errors.REBALANCE_IN_PROGRESS, "member_id": member.member_id, "protocol_name": None})
             member.answer_sync({"error_code": Errors.REBALANCE_IN_PROGRESS})
 
-    def adopt(self, group: ClassicGroup, cause: str) -> Result | None:
-        """Take over a group that was downgraded from the consumer protocol to the classic protocol. Start its members' session timers and
-        trigger a rebalance.
-        """
+    def adopt(self, group: ClassicGroup, cause: str, *, needs_rebalance: bool) -> Result | None:
+        """Take over a group that was downgraded from the consumer protocol, and start its members' session timers."""
         self.by_id[group.group_id] = group
         for member in group.members.values():
             self._await_heartbeat(group, member, member.session_timeout_ms)
-        return self._prepare_rebalance(group, cause)
+        return self._prepare_rebalance(group, cause) if needs_rebalance else None
 
     def resume(self) -> None:
         """Start the session timers of all members. Called once the shard has loaded its log."""

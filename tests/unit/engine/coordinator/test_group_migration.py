@@ -177,10 +177,17 @@ def test_a_static_member_changes_its_protocol() -> None:
     new.join()
     old = ClassicConsumer(lab, instance="i")
     old.join()
-    assert lab.state("g") == "PreparingRebalance", "no member with the consumer protocol is left"
+    assert lab.state("g") == "Stable", "the member takes over the assignment without a rebalance"
     go_on(old)
     assert (lab.state("g"), old.owned) == ("Stable", partitions(0, 1, 2, 3))
     assert new.beat().error_code == Errors.GROUP_ID_NOT_FOUND
+
+
+def test_a_static_member_that_changes_its_protocol_and_its_topics_starts_a_rebalance() -> None:
+    lab = Lab()
+    Consumer(lab, "new", instance="i").join()
+    lab.join("g", instance="i", protocols={"cooperative-sticky": owning(set(), "payments")})
+    assert lab.state("g") == "PreparingRebalance"
 
 
 @pytest.mark.parametrize("policy", ["disabled", "downgrade"])

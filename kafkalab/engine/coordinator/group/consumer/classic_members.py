@@ -86,15 +86,15 @@ class ClassicMembers:
                 classic=classic_metadata(request.session_timeout, protocols),
             )
             has_changed = self._groups.update_member(caller, change, before, member)
+            has_stale_assignment = group.assignment_epoch < group.epoch
             owned = ((self._topics.image.topic_id(name), partitions) for name, partitions in subscription.owned.items())
             reported = {topic_id: partitions for topic_id, partitions in owned if topic_id is not None}
             after = self._groups.update_assignment(change, member_id, reported, has_subscription_changed=has_changed)
             generation = group.epoch
             # A static member can switch to the classic protocol when it rejoins. If no other member uses the consumer protocol, the group
             # can now be downgraded.
-            is_downgraded = self._groups.downgrade_if_possible(
-                change, translatable("member {member} rejoined with the classic protocol").format(member=after.name)
-            )
+            cause = translatable("member {member} rejoined with the classic protocol").format(member=after.name)
+            is_downgraded = self._groups.downgrade_if_possible(change, cause, needs_rebalance=has_stale_assignment)
         except ApiError:
             change.undo()
             raise

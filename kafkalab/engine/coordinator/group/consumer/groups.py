@@ -266,15 +266,15 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
             self._delete_member(change, member)
         for regex in {member.topic_regex for member in members} - group.regexes:
             self._delete_regex(change, regex)
-        if not self.downgrade_if_possible(change, cause):
+        if not self.downgrade_if_possible(change, cause, needs_rebalance=True):
             self.update_epoch(change, needs_assignment=True)
             if group.is_empty:
                 # Reset the timestamp so that the next member to join gets an assignment without waiting for the assignment interval.
                 metadata = TargetAssignmentMetadata(assignment_epoch=group.epoch, assignment_timestamp=0)
                 change.put(ConsumerGroupTargetAssignmentMetadataKey(group.group_id), metadata)
 
-    def downgrade_if_possible(self, change: Change[ConsumerGroup], cause: str) -> bool:
-        """If only classic members remain, downgrade the group to a classic group and start a rebalance."""
+    def downgrade_if_possible(self, change: Change[ConsumerGroup], cause: str, *, needs_rebalance: bool) -> bool:
+        """If only classic members remain, downgrade the group to a classic group."""
         group = change.group
         if not can_downgrade(group, self._config):
             return False
@@ -283,7 +283,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
         change.on_undo.append(lambda: self.by_id.setdefault(group.group_id, group))
 
         def follow_up() -> None:
-            result = self._classic.adopt(classic, cause)
+            result = self._classic.adopt(classic, cause, needs_rebalance=needs_rebalance)
             if result is not None:
                 self._context.writes.write(result)
 
