@@ -118,6 +118,11 @@ class Router:
         else:
             self._meter(ctx)
 
+    def error_response(self, ctx: RequestContext, request: Any, error: Errors) -> Any:
+        """Build the response that fails a whole request, without handling it."""
+        _, error_response = self._handlers[ctx.api_key]
+        return error_response(request, error, None, ctx.version)
+
     def _meter(self, ctx: RequestContext) -> None:
         if self.meter is None:
             self._handle(ctx)

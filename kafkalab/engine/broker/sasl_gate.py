@@ -99,10 +99,9 @@ class SaslGate:
             self._select_mechanism(ctx, request().mechanism)
         elif self._server is not None and ctx.api_key is ApiKey.SASL_AUTHENTICATE:
             self._exchange(ctx, self._server, bytes(frame[ctx.body_at :] if self._is_bare else request().auth_bytes))
-        elif ctx.api_key is ApiKey.SASL_HANDSHAKE:
-            self._connection.refuse(
-                self._illegal_state_error(ctx), lambda: ctx.respond({"error_code": Errors.ILLEGAL_SASL_STATE, "mechanisms": ()})
-            )
+        elif self._server is not None and ctx.version <= API_SPECS[ctx.api_key].max_version:
+            response = self._router.error_response(ctx, request(), Errors.ILLEGAL_SASL_STATE)
+            self._connection.refuse(self._illegal_state_error(ctx), lambda: ctx.respond(response))
         else:
             self._connection.refuse(self._illegal_state_error(ctx))
 

@@ -145,6 +145,12 @@ def test_after_a_handshake_of_version_0_messages_are_bare_frames(lab: Lab) -> No
         assert client.ask(ApiKey.SASL_HANDSHAKE, 1, {"mechanism": "PLAIN"}).error_code == Errors.ILLEGAL_SASL_STATE
 
 
+def test_a_request_between_the_handshake_and_the_login_gets_an_error(lab: Lab) -> None:
+    with RawClient(lab.listeners["SASL"]) as client:
+        client.ask(ApiKey.SASL_HANDSHAKE, 1, {"mechanism": "PLAIN"})
+        assert client.ask(ApiKey.LIST_GROUPS, 4, {}).error_code == Errors.ILLEGAL_SASL_STATE
+
+
 @pytest.mark.parametrize(
     ("mechanism", "message", "answer"),
     [
