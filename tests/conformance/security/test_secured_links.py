@@ -96,6 +96,17 @@ def test_both_ends_explain_why_a_node_cannot_log_in(tmp_path: Path, monkeypatch:
         assert failures.wait("sasl_failed", str(file)).is_outgoing
 
 
+@pytest.mark.expects_warnings
+def test_a_broker_without_a_token_of_its_own_starts_but_cannot_reach_another(tmp_path: Path) -> None:
+    settings = between_nodes(tmp_path, "SASL_PLAINTEXT", "PLAIN") | {"sasl.mechanism.inter.broker.protocol": "OAUTHBEARER"}
+    settings |= of_listener("INSIDE", {"oauthbearer.sasl.jaas.config": jaas("OAUTHBEARER")})
+    with Lab(brokers=1, controllers=1, config=settings) as lab:
+        failures = Failures(lab)
+        lab.add_broker()
+        lab.create_topic("orders", partitions=1, replication_factor=2)
+        assert failures.wait("sasl_failed", "no credentials").is_outgoing
+
+
 class Provider(HTTPServer):
     """An identity provider with one client."""
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any, Final
 
+from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock
@@ -77,8 +78,15 @@ class _SecuredPeerConnection(PeerConnection):
             return
         self._held.append((waiting, chunks))
         if len(self._held) == 1:
+            self._log_in(login)
+
+    def _log_in(self, login: NodeLogin) -> None:
+        try:
             client = login.new_client()
-            self._ask(ApiKey.SASL_HANDSHAKE, {"mechanism": login.mechanism}, lambda _: self._authenticate(client, client.first()))
+        except ConfigError:
+            self._refused(HandshakeError(Reason.SASL_FAILED, f"This node has no credentials for the other node. Check {login.source}."))
+            return
+        self._ask(ApiKey.SASL_HANDSHAKE, {"mechanism": login.mechanism}, lambda _: self._authenticate(client, client.first()))
 
     def unanswered(self) -> list[SentRequest]:
         return [*super().unanswered(), *(waiting for waiting, _ in self._held)]

@@ -11,7 +11,7 @@ from typing import Final
 
 from kafkalab.engine.broker.sasl_gate import EnabledMechanism
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
-from kafkalab.engine.common.endpoints import Endpoint
+from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.metadata.image import CONFIG_BROKER, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.releases import release_named
@@ -116,9 +116,11 @@ class NodeSecurity:
         try:
             new_client()
         except ConfigError as e:
-            raise ConfigError(
-                source, None, f"nodes cannot authenticate on this listener. {e.message.replace(JAAS_CONFIG, source)}"
-            ) from None
+            problem = f"nodes cannot authenticate on this listener. {e.message.replace(JAAS_CONFIG, source)}"
+            if mechanism != OAUTHBEARER or options or settings.name == CONTROLLER_LISTENER:
+                raise ConfigError(source, None, problem) from None
+            # As in Kafka, a login module without options only validates tokens. That is enough for a single broker.
+            log.warning("node %d, %s: %s", self._context.spec.node_id, settings.name, problem)
         return NodeLogin(mechanism, new_client, source)
 
     async def _token(self, settings: ListenerSettings, mechanism: str, options: Mapping[str, str]) -> Callable[[], str | None]:
