@@ -74,7 +74,7 @@ def _unknown_partition_response(request: DescribeQuorumRequest) -> DescribeQuoru
         }
         for topic in request.topics
     ]
-    return {"error_code": Errors.NONE, "error_message": None, "topics": topics, "nodes": []}
+    return {"error_code": Errors.NONE, "error_message": "", "topics": topics, "nodes": []}
 
 
 def _by_id(replica: DescribeQuorumResponse.CurrentVoter.Body) -> int:

@@ -187,7 +187,7 @@ def describe_quorum_response(
     """Build a DescribeQuorum response."""
     return {
         "error_code": Errors.NONE,
-        "error_message": None,
+        "error_message": "",
         "topics": [
             {
                 "topic_name": METADATA_TOPIC,
@@ -195,7 +195,7 @@ def describe_quorum_response(
                     {
                         "partition_index": 0,
                         "error_code": error,
-                        "error_message": None,
+                        "error_message": "",
                         "leader_id": leader_id,
                         "leader_epoch": epoch,
                         "high_watermark": high_watermark,

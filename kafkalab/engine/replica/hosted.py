@@ -506,6 +506,8 @@ class HostedReplicas:
         :raises ApiError: if the replica cannot be moved.
         """
         tp = TopicPartition(*key)
+        if len(str(tp)) + FUTURE_NAME_EXTRA > NAME_LENGTH_MAX:
+            raise ApiError(Errors.INVALID_TOPIC_EXCEPTION, "The topic name is too long.")
         directories = self._log_manager.directories
         path = directories.find(destination)
         if path is None:
@@ -516,8 +518,6 @@ class HostedReplicas:
             raise ApiError(Errors.INVALID_REPLICA_ASSIGNMENT, f"Log directory {destination} is cordoned")
         if key in self._offline:
             raise ApiError(Errors.KAFKA_STORAGE_ERROR, f"Partition {tp} is offline")
-        if len(str(tp)) + FUTURE_NAME_EXTRA > NAME_LENGTH_MAX:
-            raise ApiError(Errors.INVALID_TOPIC_EXCEPTION, "The topic name is too long.")
         partition = self.partitions.get(key)
         if partition is None:
             # Remember the directory, so that the replica is created there if the partition is later assigned to this broker.

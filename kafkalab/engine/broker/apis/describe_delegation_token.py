@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.broker import delegation_tokens as tokens
 from kafkalab.engine.broker.access import in_handler
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 authorize = in_handler
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: DescribeDelegationTokenRequest) -> DescribeDelegationTokenResponse.Body:
+def handle(services: Services, ctx: RequestContext, request: DescribeDelegationTokenRequest) -> DescribeDelegationTokenResponse.Body:
     """Return the requested tokens that the user is allowed to see. A token is always visible to its owner, its requester and its
     renewers.
     """

@@ -14,14 +14,14 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
-    from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.broker.services import Services
     from kafkalab.engine.protocol.messages import DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse
 
 authorize = on_cluster(AclOperation.DESCRIBE)
 
 
 def handle(
-    services: BrokerServices, ctx: RequestContext, request: DescribeUserScramCredentialsRequest
+    services: Services, ctx: RequestContext, request: DescribeUserScramCredentialsRequest
 ) -> DescribeUserScramCredentialsResponse.Body:
     """Describe the requested users. If the request lists no users, describe every user that has a credential."""
     by_user: dict[str, list[DescribeUserScramCredentialsResponse.CredentialInfo.Body]] = {}

@@ -52,16 +52,17 @@ def authorize(access: Access, request: OffsetFetchRequest) -> None:
     def visible(group: _Group, answer: Body) -> Body:
         is_named = group.topics is not None
         topics: list[Body] = []
+        refused: list[Body] = []
         for topic in answer["topics"]:
             name = access.services.image.topic_name(topic["topic_id"]) if version >= TOPIC_IDS_FROM else topic["name"]
             if name is not None and access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name, audit=is_named):
                 topics.append(topic)
             elif is_named:
                 error = Errors.UNKNOWN_TOPIC_ID if name is None else Errors.TOPIC_AUTHORIZATION_FAILED
-                topics.append(
+                refused.append(
                     {**topic, "partitions": [_partition(partition["partition_index"], None, error) for partition in topic["partitions"]]}
                 )
-        return {**answer, "topics": topics}
+        return {**answer, "topics": topics + refused}
 
     if version >= BATCHED_FROM:
         access.amend(lambda body: {"groups": [visible(*pair) for pair in zip(request.groups, body["groups"], strict=True)]})
@@ -138,8 +139,12 @@ def _fetch_group(
         elif names is None:
             respond(_group(group, _all_topics(image, offsets, unstable, ctx.version)))
         else:
-            topics = [_topic(topic, name, offsets, unstable, ctx.version) for topic, name in zip(asked, names, strict=True)]
-            respond(_group(group, topics))
+            known: list[OffsetFetchResponse.GroupTopic.Body] = []
+            unknown: list[OffsetFetchResponse.GroupTopic.Body] = []
+            for topic, name in zip(asked, names, strict=True):
+                rows = unknown if name is None else known
+                rows.append(_topic(topic, name, offsets, unstable, ctx.version))
+            respond(_group(group, known + unknown))
 
     try:
         services.group_coordinator.fetch_offsets(

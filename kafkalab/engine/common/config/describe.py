@@ -101,7 +101,7 @@ def topic_config_view(broker_config: BrokerConfig, topic_overrides: Mapping[str,
 
 
 def broker_config_view(broker_config: BrokerConfig) -> tuple[ConfigEntry, ...]:
-    """Return DescribeConfigs entries for all of a broker's non-internal configs, in name order."""
+    """Return DescribeConfigs entries for all of a broker's configs, in name order. Internal configs are included only if they are set."""
     names = {*BROKER_CONFIGS, *broker_config.overrides, *broker_config.dynamic_default, *broker_config.dynamic}
     return tuple(entry for name in sorted(names) if (entry := broker_entry(name, broker_config)) is not None)
 
@@ -113,9 +113,9 @@ def is_sensitive_on_broker(name: str) -> bool:
 
 
 def broker_entry(name: str, broker_config: BrokerConfig) -> ConfigEntry | None:
-    """Describe one broker config. Return None if it is internal."""
+    """Describe one broker config. Return None if it is internal and not set."""
     definition = _definition(name)
-    if definition is not None and definition.is_internal:
+    if definition is not None and definition.is_internal and not broker_config.is_overridden(name):
         return None
     is_sensitive = is_sensitive_on_broker(name)
     synonyms = _broker_synonyms(name, broker_config, is_sensitive=is_sensitive)

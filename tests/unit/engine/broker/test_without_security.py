@@ -9,6 +9,7 @@ import pytest
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from tests.unit.engine.broker.asking import ask
 
@@ -67,3 +68,15 @@ def test_a_rejected_token_has_its_owner() -> None:
     body = {**TOKEN_REQUESTS[ApiKey.CREATE_DELEGATION_TOKEN], "owner_principal_type": "User", "owner_principal_name": "bob"}
     answer = ask(None, ApiKey.CREATE_DELEGATION_TOKEN, 3, body)
     assert (answer.principal_type, answer.principal_name, answer.token_requester_principal_name) == ("User", "bob", "ANONYMOUS")
+
+
+def test_a_controller_describes_scram_credentials() -> None:
+    services = SimpleNamespace(image=MetadataImage())
+    answer = ask(services, ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, {"users": [{"name": "ci"}]}, on_controller=True)
+    assert answer.results[0].error_code == Errors.RESOURCE_NOT_FOUND
+
+
+def test_a_controller_describes_no_tokens_to_an_anonymous_client() -> None:
+    services = SimpleNamespace(config=BrokerConfig({}))
+    answer = ask(services, ApiKey.DESCRIBE_DELEGATION_TOKEN, 3, {"owners": None}, on_controller=True)
+    assert answer.error_code == Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED

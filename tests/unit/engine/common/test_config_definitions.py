@@ -143,3 +143,9 @@ def test_fixed_values_and_lists_are_validated() -> None:
         some.parse("")
     with pytest.raises(ConfigError, match="Invalid value c for configuration l: String must be one of: a, b"):
         some.parse("a,c")
+
+
+@pytest.mark.parametrize(("settings", "values"), [({}, []), ({"log.initial.task.delay.ms": "70"}, ["70"])])
+def test_an_internal_broker_config_is_described_only_if_it_is_set(settings, values) -> None:
+    entries = broker_config_view(BrokerConfig(settings))
+    assert [entry.value for entry in entries if entry.name == "log.initial.task.delay.ms"] == values

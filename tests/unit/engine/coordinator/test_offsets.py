@@ -466,3 +466,12 @@ def test_gauges_are_removed_with_the_offsets_topic_but_not_when_its_leader_chang
     lab.coordinator.on_resigned(partition)
     lab.delete_topic(OFFSETS_TOPIC)
     assert not told()
+
+
+def test_unknown_topic_ids_are_answered_after_the_known_ones() -> None:
+    lab = Lab()
+    known = lab.image.topic_id("orders")
+    unknown = uuid.UUID(int=999_999)
+    topics = [{"topic_id": topic_id, "partition_indexes": [0]} for topic_id in (unknown, known)]
+    answer = lab.call(ApiKey.OFFSET_FETCH, 10, {"groups": [{"group_id": "g", "topics": topics}]})
+    assert [topic.topic_id for topic in answer.groups[0].topics] == [known, unknown]

@@ -373,6 +373,7 @@ def test_only_the_leader_describes_the_quorum() -> None:
     version = API_SPECS[ApiKey.DESCRIBE_QUORUM].max_version
     decoded = codec.decode_response(ApiKey.DESCRIBE_QUORUM, version, codec.encode_response_body(ApiKey.DESCRIBE_QUORUM, version, described))
     partition = decoded.topics[0].partitions[0]
+    assert (decoded.error_message, partition.error_message) == ("", "")
     assert (partition.leader_id, partition.leader_epoch, partition.high_watermark) == (leader.node_id, 1, 1)
     assert [(voter.replica_id, voter.log_end_offset) for voter in partition.current_voters] == [
         (voter_id, 1) for voter_id in world.voter_ids

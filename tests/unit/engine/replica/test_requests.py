@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.broker.apis import fetch, list_offsets, offset_for_leader_epoch, produce
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, iter_records
@@ -602,3 +602,9 @@ def test_error_responses_can_be_written_in_every_version() -> None:
             raw = codec.encode_response_body(key, version, answer)
             assert b"\xff\xff" in raw
             codec.decode_response(key, version, raw)
+
+
+def test_a_name_that_is_too_long_to_move_is_reported_before_an_unknown_directory(world: World) -> None:
+    with pytest.raises(ApiError) as refusal:
+        world.brokers[1].manager.move_replica(("x" * 249, 0), "nowhere")
+    assert refusal.value.error is Errors.INVALID_TOPIC_EXCEPTION
