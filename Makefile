@@ -26,7 +26,7 @@ WINDOWS_INTEGRATION := tests/property/log tests/conformance/exercises tests/conf
 # Without bytecode caching, each cluster process spends seconds recompiling KafkaLab.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous released-tests simulate check format docs bench installers wheels check-wheels thorough docker-tests windows-tests try-windows try-linux everything clean
+.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous kafka-tests released-tests simulate check format docs bench installers wheels check-wheels thorough docker-tests windows-tests try-windows try-linux everything clean
 
 help:
 	@echo "make run              Open the app with a running cluster"
@@ -39,6 +39,7 @@ help:
 	@echo "make thorough         Run the slow tests and more seeds"
 	@echo "make oracle           Test against Apache Kafka (requires a JDK and Maven)"
 	@echo "make oracle-previous  Test against Apache Kafka 4.3 nodes and clients"
+	@echo "make kafka-tests      Run Apache Kafka's own tests on KafkaLab's nodes (ARGS='--help')"
 	@echo "make released-tests   Run earlier releases' tests of the public API against this code"
 	@echo "make simulate         Simulate thousands of failovers in virtual time"
 	@echo "make check            Run ruff, mypy --strict and import-linter"
@@ -114,6 +115,9 @@ oracle-previous: $(STAMPS)/dev
 	KAFKA_VERSION=4.3.1 $(BIN)/python -m pytest -q -m oracle -n 2 --dist worksteal tests/conformance/clients \
 		$(patsubst %,tests/conformance/interop/test_%.py,brokers groups moves quorum voters share_coordinator)
 
+kafka-tests: $(STAMPS)/dev
+	$(BIN)/python -m tests.conformance.kafka_tests $(ARGS)
+
 # Needs the git history. tests/released/releases.toml lists the tests.
 released-tests: $(STAMPS)/dev
 	QT_QPA_PLATFORM=offscreen $(BIN)/python -m tests.released -n 2 --dist worksteal $(ARGS)
@@ -174,7 +178,7 @@ try-linux: $(STAMPS)/installers
 # Sequential even with -j, because each target uses all CPUs. A failure does not stop the run, so that one long run finds all failures.
 everything:
 	@failed=; for target in check docs check-wheels test integration released-tests newest thorough simulate oracle oracle-previous \
-		docker-tests windows-tests try-windows; do \
+		kafka-tests docker-tests windows-tests try-windows; do \
 		$(MAKE) $$target || failed="$$failed $$target"; done; \
 	if [ -n "$$failed" ]; then echo "Failed targets:$$failed" >&2; exit 1; fi
 
@@ -217,7 +221,7 @@ clean:
 	sh packaging/linux/remove-venv.sh "$(VENV)"
 	sh packaging/linux/remove-venv.sh $(NEWEST)
 	rm -f $(NEWEST).txt
-	rm -rf build/installers build/site build/doctrees .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
+	rm -rf build/installers build/site build/doctrees build/kafka-tests .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
 	rm -f dist/KafkaLab-*-windows-x64-setup.exe dist/KafkaLab-*-windows-x64.zip dist/KafkaLab-*-macos-arm64.zip dist/KafkaLab-*-macos-x64.zip
 	rm -f dist/KafkaLab-*-linux-x64.tar.gz dist/kafkalab_*_amd64.deb dist/SHA256SUMS
 	rm -f dist/kafkalab-*-py3-none-any.whl dist/kafkalab_headless-*-py3-none-any.whl
