@@ -82,6 +82,17 @@ def run(tests: Sequence[str], harness: Harness, outcomes: Outcomes, logs: Path, 
         list(pool.map(run_one, tests))
 
 
+def announce_retries(tests: Sequence[str], outcomes: Outcomes, table: Sequence[Entry]) -> list[str]:
+    """Print and return the tests that failed unexpectedly. Some of Kafka's tests must finish a step within a second."""
+    retries = []
+    for test in tests:
+        outcome = outcomes.by_test[test]
+        if outcome.status is Status.FAILED and problem_of(outcome, entry_of(test, table)):
+            print(f"Will run again, alone: {test} {outcome.message[:MESSAGE_LENGTH]}")
+            retries.append(test)
+    return retries
+
+
 def report(tests: Sequence[str], outcomes: Outcomes, table: Sequence[Entry]) -> int:
     """Print the unexpected outcomes and the counts. Return the number of unexpected outcomes."""
     counts: Counter[str] = Counter()
@@ -134,6 +145,8 @@ def main() -> int:
     outcomes.keep_only(kept)
     try:
         run(pending, harness, outcomes, directory / "logs", arguments.workers)
+        if arguments.workers > 1 and len(pending) > 1:
+            run(announce_retries(pending, outcomes, table), harness, outcomes, directory / "logs", workers=1)
     except KeyboardInterrupt:
         sys.exit("Interrupted. Add --resume to continue.")
     problems = report(selected, outcomes, table)
