@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalab.engine.common.config.lists import split_like_java
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, address_text
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.security.protocols import protocol_in
@@ -13,8 +14,9 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
     listeners = [f"{endpoint.name}://{address_text(endpoint.host, endpoint.port)}" for endpoint in spec.endpoints]
     advertised = [f"{endpoint.name}://{address_text(*endpoint.advertised)}" for endpoint in spec.endpoints if endpoint.advertised]
     # A broker must know every listener name in the cluster, even for listeners that it does not expose.
-    names = dict.fromkeys((CONTROLLER_LISTENER, *(endpoint.name for endpoint in spec.broker_endpoints), spec.inter_broker_listener))
     protocols = spec.config.get("listener.security.protocol.map", "")
+    configured = [pair.partition(":")[0].strip().upper() for pair in split_like_java(protocols) if pair]
+    names = dict.fromkeys((*configured, CONTROLLER_LISTENER, *(each.name for each in spec.broker_endpoints), spec.inter_broker_listener))
     # A quorum uses either static voters or bootstrap servers. The unused config is empty and is filtered out below.
     quorum = {
         "controller.quorum.voters": ",".join(f"{voter}@{host}:{port}" for voter, (host, port) in sorted(spec.voters.items())),

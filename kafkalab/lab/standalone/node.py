@@ -219,7 +219,8 @@ def _listeners(
     for listener in controllers:
         address = (told or {}).get(listener.name) or as_voter or (listener.host, listener.port)
         endpoints.append(replace(planned(listener, {listener.name: address}), name=CONTROLLER_LISTENER))
-    protocols = {CONTROLLER_LISTENER: protocol_map(settings).get(alias, PLAINTEXT)}
+    protocols = protocol_map(settings) if settings.get(PROTOCOLS, "").strip() else {}
+    protocols[CONTROLLER_LISTENER] = protocol_map(settings).get(alias, PLAINTEXT)
     return _with_free_ports(endpoints), protocols | protocols_of(settings, brokers, controllers, secure=False)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -59,3 +60,9 @@ def test_listeners_are_reported_as_configured() -> None:
     assert told["advertised.listeners"] == "OUTSIDE://localhost:9092,INSIDE://host.docker.internal:29092"
     assert told["listener.security.protocol.map"] == "CONTROLLER:PLAINTEXT,OUTSIDE:PLAINTEXT,INSIDE:PLAINTEXT"
     assert told["inter.broker.listener.name"] == "INSIDE"
+
+
+def test_the_protocol_map_is_described_as_it_was_configured() -> None:
+    configured = "PLAINTEXT:PLAINTEXT,OUTSIDE:SSL,CONTROLLER:PLAINTEXT"
+    node = replace(spec("broker"), config={"listener.security.protocol.map": configured})
+    assert identity_settings(node)["listener.security.protocol.map"] == configured

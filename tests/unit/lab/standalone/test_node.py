@@ -57,7 +57,7 @@ def test_a_broker_has_the_security_of_the_controllers_listener_under_any_name() 
     changes = {"process.roles": "broker", "listeners": "PLAINTEXT://localhost:9092", "advertised.listeners": None}
     security = {"listener.security.protocol.map": "RAFT:SSL,PLAINTEXT:PLAINTEXT", "listener.name.raft.ssl.truststore.type": "PEM"}
     assert spec_with({**changes, **security, "controller.listener.names": "RAFT"}).config == {
-        "listener.security.protocol.map": "CONTROLLER:SSL,PLAINTEXT:PLAINTEXT",
+        "listener.security.protocol.map": "RAFT:SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:SSL",
         "listener.name.controller.ssl.truststore.type": "PEM",
     }
 
