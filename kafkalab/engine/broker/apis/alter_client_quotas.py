@@ -5,6 +5,7 @@ v1 is flexible. User and client id quotas are enforced by :mod:`~kafkalab.engine
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from ipaddress import ip_address
 from types import MappingProxyType
@@ -119,6 +120,8 @@ def _is_address(text: str) -> bool:
 def _check_value(limits: Mapping[str, tuple[int, str] | None], key: str, value: float) -> None:
     if key not in limits:
         raise ApiError(Errors.INVALID_REQUEST, f"Invalid configuration key {key}")
+    if not math.isfinite(value):
+        raise ApiError(Errors.INVALID_REQUEST, f"Quota {key} must be a finite number")
     if value <= 0.0:
         raise ApiError(Errors.INVALID_REQUEST, f"Quota {key} must be greater than 0")
     whole = limits[key]

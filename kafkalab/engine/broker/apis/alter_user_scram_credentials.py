@@ -75,6 +75,8 @@ def _upsertion(change: AlterUserScramCredentialsRequest.Upsertion) -> MetadataRe
         raise ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations")
     if change.iterations > ITERATIONS_MAX:
         raise ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations")
+    if not change.salted_password:
+        raise ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "The salted password must not be empty")
     return MECHANISMS[change.mechanism].credential(change.name, bytes(change.salted_password), bytes(change.salt), change.iterations)
 
 

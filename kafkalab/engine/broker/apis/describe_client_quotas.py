@@ -47,7 +47,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: DescribeClien
         for entity, limits in services.image.client_quotas.items()
         if matches(entity)
     ]
-    return {"throttle_time": 0, "error_code": 0, "error_message": None, "entries": entries}
+    return {"throttle_time": 0, "error_code": 0, "error_message": "", "entries": entries}
 
 
 def _parse_filter(components: Sequence[DescribeClientQuotasRequest.Component]) -> tuple[dict[str, str | None], set[str]]:

@@ -38,7 +38,7 @@ def handle(
             rows.append({"user": name, "error_code": int(Errors.RESOURCE_NOT_FOUND), "error_message": message, "credential_infos": ()})
         else:
             rows.append({"user": name, "error_code": 0, "error_message": None, "credential_infos": by_user[name]})
-    return {"throttle_time": 0, "error_code": 0, "error_message": None, "results": rows}
+    return {"throttle_time": 0, "error_code": 0, "error_message": "", "results": rows}
 
 
 def error_response(

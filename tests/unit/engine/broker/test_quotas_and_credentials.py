@@ -116,8 +116,9 @@ def test_validate_only_stores_no_quotas(lab: ControllerHarness) -> None:
         ({"user": "x"}, {"connection_creation_rate": 1.0}, "Invalid configuration key connection_creation_rate"),
         ({"user": "x"}, {"producer_byte_rate": -1.0}, "Quota producer_byte_rate must be greater than 0"),
         ({"user": "x"}, {"producer_byte_rate": 1.5}, "producer_byte_rate cannot be a fractional value."),
-        ({"user": "x"}, {"producer_byte_rate": float("nan")}, "producer_byte_rate cannot be a fractional value."),
-        ({"user": "x"}, {"producer_byte_rate": float("inf")}, "Proposed value for producer_byte_rate is too large for a LONG."),
+        ({"user": "x"}, {"producer_byte_rate": float("nan")}, "Quota producer_byte_rate must be a finite number"),
+        ({"user": "x"}, {"request_percentage": float("inf")}, "Quota request_percentage must be a finite number"),
+        ({"user": "x"}, {"producer_byte_rate": 1e19}, "Proposed value for producer_byte_rate is too large for a LONG."),
         ({"ip": None}, {"connection_creation_rate": 3e9}, "Proposed value for connection_creation_rate is too large for an INT."),
     ],
 )
@@ -214,6 +215,7 @@ def test_credentials_are_stored_as_keys_which_are_never_returned(lab: Controller
         (upsertion("", iterations=4_096), Errors.UNACCEPTABLE_CREDENTIAL, "Username must not be empty"),
         (upsertion("x", iterations=4_095), Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations"),
         (upsertion("x", iterations=16_385), Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations"),
+        ({**upsertion("x"), "salted_password": b""}, Errors.UNACCEPTABLE_CREDENTIAL, "The salted password must not be empty"),
         (upsertion("x", mechanism=7), Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism"),
     ],
 )

@@ -441,3 +441,17 @@ def test_settings_of_a_group_win_over_those_of_the_broker() -> None:
     assert member.beat().error_code == Errors.NONE
     lab.configure_group("g", {"consumer.heartbeat.interval.ms": "900000"})
     assert member.beat().heartbeat_interval == 15_000, "the broker's bounds may have changed since"
+
+
+@pytest.mark.parametrize(
+    ("regex", "error"),
+    [
+        (r"orders\C", Errors.INVALID_REGULAR_EXPRESSION),
+        (r"(?P<kind>orders)|(?P<kind>refunds)", Errors.INVALID_REGULAR_EXPRESSION),
+        (r"orders\\C", Errors.NONE),
+        (r"\Q\C\E", Errors.NONE),
+        (r"(?P<kind>orders)[(?P<kind>]", Errors.NONE),
+    ],
+)
+def test_a_subscription_follows_the_syntax_of_re2j(regex: str, error: Errors) -> None:
+    assert Consumer(Lab(), "one", regex=regex).join().error_code == error

@@ -326,3 +326,10 @@ def test_brokers_find_the_share_coordinator(lab: ShareLab) -> None:
     (found,) = lab.ask(ApiKey.FIND_COORDINATOR, key_type=2, coordinator_keys=[f"a:b:{uuid_to_text(lab.orders)}:0"]).coordinators
     assert (found.error_code, found.node_id) == (Errors.NONE, 1)
     assert [lab.read(partition) for partition in (-1, 4)] == [Errors.INVALID_REQUEST, Errors.UNKNOWN_TOPIC_OR_PARTITION]
+
+
+def test_a_reset_without_a_valid_partition_creates_no_group(lab: ShareLab) -> None:
+    topics = [{"topic_name": "missing", "partitions": [{"partition_index": 0, "start_offset": 1}]}]
+    answer = lab.call(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, {"group_id": "unused", "topics": topics})
+    assert answer.responses[0].partitions[0].error_code == Errors.UNKNOWN_TOPIC_OR_PARTITION
+    assert lab.call(ApiKey.SHARE_GROUP_DESCRIBE, 1, {"group_ids": ["unused"]}).groups[0].error_code == Errors.GROUP_ID_NOT_FOUND

@@ -25,7 +25,7 @@ from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.migration import can_downgrade, downgrade, refuse_upgrade, upgrade
 from kafkalab.engine.coordinator.group.consumer.partitions import NOTHING_OWNED
 from kafkalab.engine.coordinator.group.consumer.reconciliation import Reported, reconcile
-from kafkalab.engine.coordinator.group.consumer.regular_expressions import RegexRefresh, Resolution, compile_regex
+from kafkalab.engine.coordinator.group.consumer.regular_expressions import RegexRefresh, Resolution, check_regex
 from kafkalab.engine.coordinator.group.consumer.target import topic_ids_of, update_target
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
@@ -163,7 +163,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
             if before.topic_regex and before.topic_regex not in users:
                 self._delete_regex(change, before.topic_regex)
             if member.topic_regex and users.count(member.topic_regex) == 1:
-                compile_regex(member.topic_regex)
+                check_regex(member.topic_regex)
             # If the regex is not resolved yet, the group epoch is incremented later, when resolution completes.
             needs_assignment |= not member.topic_regex or member.topic_regex in group.resolved
         self._regexes.refresh_if_due(group, caller.sees_topic)

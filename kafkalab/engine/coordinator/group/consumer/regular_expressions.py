@@ -6,11 +6,12 @@ Topic names are matched in short time slices, so that a client cannot block the 
 from __future__ import annotations
 
 import logging
+import re
 from collections.abc import Callable, Iterable
 from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.patterns import pattern
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
@@ -31,6 +32,10 @@ are used.
 """
 
 
+_TOKEN: Final = re.compile(r"\\Q.*?(?:\\E|$)|\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|\(\?P?<(?P<name>\w+)>", re.DOTALL)
+"""Quoted text, an escape, a character class, or the start of a named group."""
+
+
 def compile_regex(regex: str) -> Callable[[str], bool]:
     """Compile a regular expression into a predicate for topic names.
 
@@ -40,6 +45,23 @@ def compile_regex(regex: str) -> Callable[[str], bool]:
         return pattern(regex)
     except ApiError as error:
         raise ApiError(error.error, f"SubscribedTopicRegex {error.message}") from None
+
+
+def check_regex(regex: str) -> None:
+    """Check a new subscription. Kafka's library, RE2/J, rejects two things that RE2 accepts.
+
+    :raises ApiError: INVALID_REGULAR_EXPRESSION.
+    """
+    compile_regex(regex)
+    tokens = list(_TOKEN.finditer(regex))
+    names = [token["name"] for token in tokens if token["name"]]
+    if any(token[0] == r"\C" for token in tokens):
+        why = "invalid escape sequence"
+    elif len(names) > len(set(names)):
+        why = "duplicate capture group name"
+    else:
+        return
+    raise ApiError(Errors.INVALID_REGULAR_EXPRESSION, f"SubscribedTopicRegex `{regex}` is not a valid regular expression: {why}.")
 
 
 class Resolution:

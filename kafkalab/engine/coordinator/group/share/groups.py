@@ -171,7 +171,12 @@ class ShareGroups(EpochGroups[ShareGroup, ShareMember]):
 
         :raises ApiError: if the group has members or is not a share group.
         """
+        is_new = group_id not in self.by_id
         change = self._open(group_id, 0)
+        if is_new and not offsets:
+            change.undo()
+            outcome(Errors.NONE, {})
+            return
         _reserve(change.group)
         if UNSET in offsets.values():
             # Increment the group epoch. Otherwise the share coordinator would treat the offset reset as a retry of the original
