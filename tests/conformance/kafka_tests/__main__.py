@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import argparse
+import itertools
 import os
 import queue
 import shutil
@@ -21,7 +22,7 @@ from typing import Final
 
 from tests.conformance.kafka_tests.java_side import Harness, Jvm
 from tests.conformance.kafka_tests.not_passing import TABLE, Entry, Reason, entry_of, matches, problem_of, read_table
-from tests.conformance.kafka_tests.outcomes import Outcomes, Status
+from tests.conformance.kafka_tests.outcomes import Outcome, Outcomes, Status
 from tests.support.apache.apache_kafka import VERSION, missing
 
 ROOT: Final = Path(__file__).parents[3]
@@ -51,10 +52,11 @@ def node_server(socket: Path) -> Iterator[None]:
             server.kill()
 
 
-def run(tests: Sequence[str], harness: Harness, outcomes: Outcomes, logs: Path, workers: int) -> None:
+def run(tests: Sequence[str], harness: Harness, outcomes: Outcomes, table: Sequence[Entry], logs: Path, workers: int) -> None:
     """Run the tests, and keep the logs of those that fail."""
     idle: queue.SimpleQueue[Jvm] = queue.SimpleQueue()
     is_interrupted = threading.Event()
+    numbers = itertools.count(1)
 
     def run_one(test: str) -> None:
         output = logs / test
@@ -67,7 +69,8 @@ def run(tests: Sequence[str], harness: Harness, outcomes: Outcomes, logs: Path, 
         if is_interrupted.is_set():
             return
         outcomes.add(outcome)
-        print(f"{outcome.status:10} {outcome.seconds:6} s  {test}", flush=True)
+        label = label_of(outcome, entry_of(test, table))
+        print(f"{next(numbers):4}/{len(tests)} {label:23} {outcome.seconds:6} s  {test}", flush=True)
         if outcome.status is not Status.FAILED:
             shutil.rmtree(output, ignore_errors=True)
 
@@ -80,6 +83,12 @@ def run(tests: Sequence[str], harness: Harness, outcomes: Outcomes, logs: Path, 
         stack.callback(pool.shutdown, wait=False, cancel_futures=True)
         stack.callback(is_interrupted.set)
         list(pool.map(run_one, tests))
+
+
+def label_of(outcome: Outcome, entry: Entry | None) -> str:
+    if problem_of(outcome, entry):
+        return f"{outcome.status} UNEXPECTEDLY"
+    return f"failed ({entry.reason})" if outcome.status is Status.FAILED else outcome.status
 
 
 def announce_retries(tests: Sequence[str], outcomes: Outcomes, table: Sequence[Entry]) -> list[str]:
@@ -105,10 +114,8 @@ def report(tests: Sequence[str], outcomes: Outcomes, table: Sequence[Entry]) -> 
         elif problem := problem_of(outcome, entry):
             print(f"{test} {' '.join(problem.split())[:MESSAGE_LENGTH]}")
             problems += 1
-        elif outcome.status is Status.FAILED:
-            counts[f"failed ({entry.reason})"] += 1
         else:
-            counts[outcome.status] += 1
+            counts[label_of(outcome, entry)] += 1
     for label, count in sorted(counts.items()):
         print(f"{count:6} {label}")
     print(f"{problems:6} unexpected")
@@ -120,8 +127,10 @@ def main() -> int:
     if reason := missing():
         sys.exit(f"Kafka's tests require a JDK and Maven: {reason}.")
     directory = ROOT / "build" / "kafka-tests" / f"{VERSION}-on-{arguments.on}"
-    directory.mkdir(parents=True, exist_ok=True)
-    harness = Harness(directory, arguments.on)
+    try:
+        harness = Harness(directory, arguments.on)
+    except AssertionError as e:  # Maven has failed.
+        sys.exit(str(e))
     known = harness.tests()
     table = read_table()
     for pattern in [*arguments.patterns, *(entry.pattern for entry in table)]:
@@ -143,14 +152,16 @@ def main() -> int:
         else:
             pending.append(test)
     outcomes.keep_only(kept)
+    print(f"Running {len(pending)} of {len(selected)} tests.", flush=True)
     try:
-        run(pending, harness, outcomes, directory / "logs", arguments.workers)
+        run(pending, harness, outcomes, table, directory / "logs", arguments.workers)
         if arguments.workers > 1 and len(pending) > 1:
-            run(announce_retries(pending, outcomes, table), harness, outcomes, directory / "logs", workers=1)
+            run(announce_retries(pending, outcomes, table), harness, outcomes, table, directory / "logs", workers=1)
     except KeyboardInterrupt:
-        sys.exit("Interrupted. Add --resume to continue.")
+        sys.exit("Interrupted. To continue, repeat the command with --resume.")
     problems = report(selected, outcomes, table)
-    print(f"The logs of failed tests are in {(directory / 'logs').relative_to(ROOT)}.")
+    if problems:
+        print(f"The logs of failed tests are in {(directory / 'logs').relative_to(ROOT)}.")
     return 1 if problems else 0
 
 

@@ -45,6 +45,8 @@ class Harness:
         stamp = directory / "built-from"
         inputs = hashlib.sha256(self._jars.encode() + b"".join(source.read_bytes() for source in _SOURCES)).hexdigest()
         if not stamp.exists() or stamp.read_text(encoding="utf-8") != inputs:
+            print("Compiling the harness and listing the tests…", flush=True)  # noqa: T201
+            directory.mkdir(parents=True, exist_ok=True)
             self._build(implementation)
             stamp.write_text(inputs, encoding="utf-8")
 

@@ -14,6 +14,7 @@ import json
 import logging
 import os
 import pkgutil
+import signal
 import socketserver
 import sys
 from collections.abc import Mapping
@@ -155,6 +156,7 @@ class _Server(socketserver.ForkingMixIn, socketserver.UnixStreamServer):
 
 
 def main(socket_path: str) -> None:
+    signal.signal(signal.SIGINT, signal.SIG_DFL)  # End without a traceback.
     for module in pkgutil.walk_packages(kafkalab.engine.__path__, "kafkalab.engine."):
         importlib.import_module(module.name)
     gc.collect()

@@ -40,7 +40,16 @@ def classpath(version: str = VERSION, profile: str = "") -> str:
     jars = cache.read_text(encoding="utf-8").strip().split(os.pathsep) if cache.exists() else []
     if not jars or not all(os.path.exists(jar) for jar in jars):
         cache.parent.mkdir(parents=True, exist_ok=True)
-        command = ["mvn", "-q", "-f", str(_POM), "dependency:build-classpath", f"-Dkafka.version={version}", f"-Dmdep.outputFile={cache}"]
+        command = [
+            "mvn",
+            "-q",
+            "-B",
+            "-f",
+            str(_POM),
+            "dependency:build-classpath",
+            f"-Dkafka.version={version}",
+            f"-Dmdep.outputFile={cache}",
+        ]
         done = subprocess.run([*command, *(["-P", profile] if profile else [])], capture_output=True, text=True, check=False)
         assert done.returncode == 0, f"Maven cannot fetch Apache Kafka {version} (KAFKA_VERSION, like {FOLLOWED_VERSION}):\n{done.stdout}"
         jars = cache.read_text(encoding="utf-8").strip().split(os.pathsep)
