@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from typing import Final
 
-_LEVELS: Final = "TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE|FATAL|CRITICAL"
+LEVELS: Final = "TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE|FATAL|CRITICAL"
 _ENTRY_START: Final = re.compile(
-    rf"\[?(?:\d{{4}}[-/]\d\d[-/]\d\d|\d\d/\d\d/\d\d|\d\d:\d\d:\d\d|(?:{_LEVELS}|Nest)\b)"
-    rf'|\[[^\]]{{1,200}}+\] (?:{_LEVELS})\b|(?:dbug|info|warn|fail|crit): |time=|level=|%\d\||\{{"'
+    rf"\[?(?:\d{{4}}[-/]\d\d[-/]\d\d|\d\d/\d\d/\d\d|\d\d:\d\d:\d\d|(?:{LEVELS}|Nest)\b)"
+    rf'|\[[^\]]{{1,200}}+\] (?:{LEVELS})\b|(?:dbug|info|warn|fail|crit): |time=|level=|%\d\||\{{"'
 )
-_SOURCE: Final = re.compile(rf"(?!(?:{_LEVELS}) )([A-Za-z][\w.-]{{0,99}}+) ++\|(?: |$)")
-_LEVEL: Final = re.compile(rf"\b(?:{_LEVELS}|DBG|INF|WRN|ERR|FTL)\b|^(?:dbug|info|warn|fail|crit)(?=: )")
+_SOURCE: Final = re.compile(rf"(?!(?:{LEVELS}) )([A-Za-z][\w.-]{{0,99}}+) ++\|(?: |$)")
+_LEVEL: Final = re.compile(rf"\b(?:{LEVELS}|DBG|INF|WRN|ERR|FTL)\b|^(?:dbug|info|warn|fail|crit)(?=: )")
 _CALM_LEVELS: Final = frozenset({"trace", "debug", "dbg", "dbug", "info", "inf"})
 _FAILURE: Final = re.compile(
     r"\b(?:err|error|severe|fatal|ftl|crit|critical|fail|failed|failure|exception|exhausted|panic|panicked|recovered"

@@ -1,4 +1,4 @@
-"""Finds the record that an error message names.
+"""Finds the record that an error message or a log line names.
 
 A wrong record is much worse than none, so anything ambiguous gives none.
 """
@@ -25,9 +25,14 @@ _TOPIC_FIELD: Final = re.compile(
 )
 _PARTITION_FIELD: Final = re.compile(rf"\b(?:partition|kafka_receivedPartitionId)(?:{_ASSIGNED}| \[?){_NUMBER}", re.IGNORECASE)
 _OFFSET_FIELD: Final = re.compile(rf"\b(?:offset|kafka_offset)(?:\"? ?[=:] ?['\"]?| ){_NUMBER}", re.IGNORECASE)
+_PLACE_IN_LOG: Final = re.compile(
+    r"\b(?:seek|commit|reset|resum|restart|rewind|fetch|expected|stor(?:e|ing) offset|out of range)"
+    r"|\b(?:next|since|until|up to|from offset|after offset|starting)\b",
+    re.IGNORECASE,
+)
 _OTHER_PURPOSE: Final = re.compile(
-    r"\b(?:seek|commit|reset|resum|restart|rewind|succe|fetch|duplicate|already|original|expected|stor(?:e|ing) offset|out of range)"
-    r"|\b(?:processed|handled|last|previous|next|since|until|up to|from offset|after offset|starting|produced|delivered|sent)\b|batch",
+    rf"{_PLACE_IN_LOG.pattern}|\b(?:succe|duplicate|already|original)"
+    r"|\b(?:processed|handled|last|previous|produced|delivered|sent)\b|batch",
     re.IGNORECASE,
 )
 _PARTITION_MAX: Final = 2**31 - 1
@@ -40,6 +45,15 @@ def is_about_other_offset(text: str) -> bool:
 
 def positions_in(text: str) -> set[RecordPosition]:
     """The records that one line names as failing."""
+    return _positions_in(text, _OTHER_PURPOSE)
+
+
+def record_named_in(text: str) -> RecordPosition | None:
+    """The one record that a line names, whether it has failed or not. The offset of a commit or a seek is not a record."""
+    return only_position(_positions_in(text, _PLACE_IN_LOG))
+
+
+def _positions_in(text: str, excluding: re.Pattern[str]) -> set[RecordPosition]:
     if "@" not in text and "ffset" not in text:
         return set()
     ends: dict[RecordPosition, int] = {}
@@ -63,7 +77,7 @@ def positions_in(text: str) -> set[RecordPosition]:
     position, end = ends.popitem()
     # A topic can have a name such as "processed-orders".
     before, _, after = text[:end].rpartition(position.topic)
-    return set() if is_about_other_offset(f"{before} {after}") else {position}
+    return set() if excluding.search(f"{before} {after}") else {position}
 
 
 def only_position(positions: Iterable[RecordPosition]) -> RecordPosition | None:

@@ -20,8 +20,8 @@ _HINTS: Final = ("\\n", "rror", "xception", '"err', '"exc_', '"thrown"')
 # What is below these keys is a record that the program logs. It may be a dead letter, with another program's exception.
 _CONTENT_KEYS: Final = frozenset({"value", "payload", "body", "headers"})
 _ERROR_KEYS: Final = frozenset({"err", "error", "exception", "thrown", "throwable", "cause", "causedby"})
-_LEVEL_KEYS: Final = ("level", "levelname", "loglevel", "severity", "l")
-_TEXT_KEYS: Final = ("message", "msg", "event", "m", "renderedmessage")
+LEVEL_KEYS: Final = ("level", "levelname", "loglevel", "severity", "l")
+TEXT_KEYS: Final = ("message", "msg", "event", "m", "renderedmessage")
 _TYPE_KEYS: Final = ("errortype", "errorkind", "errorclass", "exceptiontype", "exceptionclass", "exctype")
 _MESSAGE_KEYS: Final = ("errormessage", "exceptionmessage", "excvalue", "excmessage")
 _FAILURE_LEVEL: Final = re.compile(r"warn|err|fatal|crit|severe|d?panic|[456]0$", re.IGNORECASE)
@@ -55,6 +55,11 @@ class _Error(NamedTuple):
     source: _Object
 
 
+def plain_key(name: str) -> str:
+    """A field's name in lower case, without punctuation."""
+    return name.lower().translate(_KEY_PUNCTUATION)
+
+
 def exception_in_entry(text: str) -> PrintedException | None:
     start = text.find('{"') if text.endswith("}") else -1
     if start < 0:
@@ -79,15 +84,15 @@ def _exception_in_json(entry: dict[str, Any], lead: str) -> PrintedException | N
     top = objects[0]
     # After other text, an object may be a quoted record or response, whose stack trace is another program's.
     is_log_line = starts_entry(lead) or lead.startswith("error: ")
-    if lead.strip() and not top.text(*_LEVEL_KEYS) and not (is_log_line and reports_failure(lead)):
+    if lead.strip() and not top.text(*LEVEL_KEYS) and not (is_log_line and reports_failure(lead)):
         return None
     errors = [error for error in map(_error_in, objects) if error]
     exception = _from_stacks(objects, errors)
-    if exception is None and errors and not lead and _FAILURE_LEVEL.match(top.text(*_LEVEL_KEYS)):
+    if exception is None and errors and not lead and _FAILURE_LEVEL.match(top.text(*LEVEL_KEYS)):
         exception = _from_fields(errors, top)
     if exception is None:
         return None
-    message = shortened(lead + top.text(*_TEXT_KEYS).partition("\n")[0], FRAME_LENGTH_MAX)
+    message = shortened(lead + top.text(*TEXT_KEYS).partition("\n")[0], FRAME_LENGTH_MAX)
     positions = positions_in(message)
     if not is_about_other_offset(message):
         positions |= _positions_in_fields(objects)
@@ -102,7 +107,7 @@ def _objects(entry: dict[str, Any]) -> list[_Object]:
     waiting = deque([("", entry)])
     while waiting and len(objects) < _OBJECTS_MAX:
         key, raw = waiting.popleft()
-        fields = {name.lower().translate(_KEY_PUNCTUATION): value for name, value in raw.items()}
+        fields = {plain_key(name): value for name, value in raw.items()}
         fields = {name: _normalized(value) for name, value in fields.items() if name not in _CONTENT_KEYS}
         objects.append(_Object(key, fields))
         for name, value in fields.items():
@@ -155,10 +160,10 @@ def _read_stack(stack: str, top: _Object, errors: list[_Error]) -> PrintedExcept
         return exception
     # Some loggers put only the frames into the field.
     if ".go:" in stack:
-        if exception is None and not _FAILURE_LEVEL.match(top.text(*_LEVEL_KEYS)):
+        if exception is None and not _FAILURE_LEVEL.match(top.text(*LEVEL_KEYS)):
             return None
         exception = exception or read_text(f"error\n{stack}")
-        message = errors[0].message if errors else top.text("error", "err", "panic", "recovered", *_TEXT_KEYS)
+        message = errors[0].message if errors else top.text("error", "err", "panic", "recovered", *TEXT_KEYS)
         return exception._replace(message=shortened(message, MESSAGE_LENGTH_MAX)) if exception else None
     return read_text(f"{errors[0].type}: {errors[0].message}\n{stack}") if errors else None
 
