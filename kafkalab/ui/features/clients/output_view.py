@@ -1,185 +1,191 @@
-"""A plain-text view of a program's output, with the times in a gutter."""
+"""The view of programs' output: the messages as plain text, with columns on both sides, folds and links."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator
 from typing import Final
 
-from PySide6.QtCore import QRect, QRectF, Qt
-from PySide6.QtGui import QPaintEvent, QResizeEvent, QTextBlock, QTextCursor
-from PySide6.QtWidgets import QPlainTextEdit, QWidget
+from PySide6.QtCore import QEvent, QRect, QRectF, Qt, Signal
+from PySide6.QtGui import (
+    QContextMenuEvent,
+    QGuiApplication,
+    QHelpEvent,
+    QKeyEvent,
+    QMouseEvent,
+    QPainter,
+    QPaintEvent,
+    QResizeEvent,
+    QTextBlock,
+    QWheelEvent,
+)
+from PySide6.QtWidgets import QMenu, QWidget
 
+from kafkalab.ui.features.clients.output_columns import OutputColumns
+from kafkalab.ui.features.clients.output_text import ROW_SPACING, OutputText, utf16_length
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.core.states import Tone
-from kafkalab.ui.model.listings.output import OutputRow
-from kafkalab.ui.theme.fonts import mono_font
-from kafkalab.ui.theme.formats import format_clock
-from kafkalab.ui.theme.painter import Painter
-from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.model.listings.output_entries import lowered
+from kafkalab.ui.model.listings.service_output import ShownRow
+from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.style import applied_theme
-from kafkalab.ui.theme.tokens import FONT_SECONDARY_PX, tint
-from kafkalab.ui.widgets.painting import colour, text_width
+from kafkalab.ui.widgets.basic import PRESS_KEYS
+from kafkalab.ui.widgets.painting import colour
 
-GUTTER_PADDING: Final = 10
 MATCH_ALPHA: Final = 56
+HIGHLIGHTS_MAX: Final = 50
+"""How many matches are highlighted in one row."""
 
 
-def shown_text(row: OutputRow) -> str:
-    return f"── {row.text} ──" if row.source == "mark" else visible(row.text.expandtabs(4))
+class _Margin(QWidget):
+    """The columns on one side. Its tooltip is the line as it was printed."""
 
-
-def utf16_length(text: str) -> int:
-    """Return the length by which Qt counts positions."""
-    return len(text.encode("utf-16-le")) // 2
-
-
-class _Gutter(QWidget):
-    def __init__(self, view: OutputView) -> None:
+    def __init__(self, view: OutputView, paint_row: Callable[[QPainter, ShownRow, QRectF], None], *, has_links: bool) -> None:
         super().__init__(view)
         self._view = view
+        self._paint_row = paint_row
+        self._has_links = has_links
+        self.setMouseTracking(has_links)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         with Painter(self) as painter:
-            painter.setFont(mono_font(FONT_SECONDARY_PX))
-            painter.setPen(colour(applied_theme().muted))
-            for row, _, area in self._view.visible_rows():
-                stream = " stderr" if row.source == "stderr" else ""
-                line = QRectF(GUTTER_PADDING, area.top(), self.width(), area.height())
-                painter.drawText(line, Qt.AlignmentFlag.AlignVCenter, format_clock(row.at_ms) + stream)
+            for row, block, area in self._view.visible_rows():
+                if (band := self._view.columns.band(row)) is not None:
+                    painter.fillRect(QRectF(0, area.top(), self.width(), area.height()), colour(band))
+                self._paint_row(painter, row, QRectF(0, area.top(), self.width(), block.layout().lineAt(0).height() + ROW_SPACING))
+
+    def event(self, event: QEvent) -> bool:
+        if isinstance(event, QHelpEvent) and event.type() == QEvent.Type.ToolTip:
+            row = self._view.row_at(event.pos().y())
+            show_tip(event.globalPos(), "" if row is None else row.printed.text.expandtabs(4), self)
+            return True
+        return super().event(event)
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        row = self._view.row_at(event.position().y())
+        is_link = self._has_links and row is not None and self._view.columns.record_of(row) is not None
+        self.setCursor(Qt.CursorShape.PointingHandCursor if is_link else Qt.CursorShape.ArrowCursor)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        row = self._view.row_at(event.position().y())
+        if row is None or event.button() != Qt.MouseButton.LeftButton:
+            return
+        if self._has_links and (record := self._view.columns.record_of(row)) is not None:
+            self._view.record_requested.emit(record)
+        elif row.can_fold:
+            self._view.fold_toggled.emit(row)
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        self._view.wheelEvent(event)
 
 
-class OutputView(QPlainTextEdit):
-    """The document has no formats, so that a flood is cheap to add. Only the visible lines get their tints and times."""
+class OutputView(OutputText):
+    """Only the visible rows get their tints and columns."""
 
-    def __init__(self) -> None:
+    fold_toggled = Signal(object)  # emits the ShownRow
+    record_requested = Signal(object)  # emits the RecordPosition
+
+    def __init__(self, columns: OutputColumns) -> None:
         super().__init__()
-        self.rows: Sequence[OutputRow] = ()
-        self.exception_tone = Tone.ERROR
+        self.columns: Final = columns
         self.searched = ""
         """The text to highlight, in lower case."""
-        self.setReadOnly(True)
-        self.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse | Qt.TextInteractionFlag.TextSelectableByKeyboard)
-        self.setUndoRedoEnabled(False)
-        self.setTabChangesFocus(True)
-        self.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)
-        self.setProperty("role", "bare")
-        self.setProperty("face", "mono")
         self.setAccessibleName(tr("Output"))
-        self._gutter = _Gutter(self)
-        self._gutter_width = round(text_width("00:00:00.000 stderr", mono_font(FONT_SECONDARY_PX))) + 2 * GUTTER_PADDING
-        self.setViewportMargins(self._gutter_width, 0, 0, 0)
-        self.updateRequest.connect(self._update_gutter)
+        self.left: Final = _Margin(self, columns.paint_left, has_links=False)
+        self.right: Final = _Margin(self, columns.paint_right, has_links=True)
+        self.viewport().setMouseTracking(True)
+        self.updateRequest.connect(self._update_margins)
+        self.fit_columns()
 
-    @property
-    def is_at_end(self) -> bool:
-        bar = self.verticalScrollBar()
-        return bar.value() >= bar.maximum()
+    def fit_columns(self) -> None:
+        """Call this when the columns have changed."""
+        left = self.columns.left_width
+        right = self.columns.right_width(self.width())
+        if (left, right) != (self.viewportMargins().left(), self.viewportMargins().right()):
+            self.setViewportMargins(left, 0, right, 0)
+        viewport = self.viewport().geometry()
+        self.left.setGeometry(viewport.left() - left, viewport.top(), left, viewport.height())
+        self.right.setGeometry(viewport.right() + 1, viewport.top(), right, viewport.height())
+        self.update()
 
-    def scroll_to_end(self) -> None:
-        self.verticalScrollBar().setValue(self.verticalScrollBar().maximum())
-
-    def replace_rows(self, rows: Sequence[OutputRow]) -> None:
-        """Show other output, starting at its end."""
-        self.rows = rows
-        self.setPlainText("\n".join(map(shown_text, rows)))
-        self.scroll_to_end()
-
-    def continue_rows(self, rows: Sequence[OutputRow]) -> bool:
-        """Show newer output. Return False, and change nothing, if that would remove lines that the user has scrolled to."""
-        dropped = _dropped_count(self.rows, rows)
-        was_at_end = self.is_at_end
-        top = self.verticalScrollBar().value()
-        if not was_at_end and dropped > top:
-            return False
-        kept = len(self.rows) - dropped
-        if not kept:
-            self.replace_rows(rows)
-            return True
-        self.rows = rows
-        cursor = QTextCursor(self.document())
-        cursor.setPosition(self.document().findBlockByNumber(dropped).position(), QTextCursor.MoveMode.KeepAnchor)
-        cursor.removeSelectedText()
-        # A selection that reaches the end must not grow with the output.
-        selection = self.textCursor()
-        selection.setKeepPositionOnInsert(True)
-        cursor.movePosition(QTextCursor.MoveOperation.End)
-        cursor.insertText("".join("\n" + shown_text(row) for row in rows[kept:]))
-        if selection.position() != self.textCursor().position():
-            self.setTextCursor(selection)
-        self.verticalScrollBar().setValue(self.verticalScrollBar().maximum() if was_at_end else top - dropped)
-        self.viewport().update()
-        return True
-
-    def select(self, number: int, start: int, end: int) -> None:
-        """Select a part of a row's shown text, and scroll to it."""
-        block = self.document().findBlockByNumber(number)
-        text = block.text()
-        cursor = QTextCursor(block)
-        cursor.setPosition(block.position() + utf16_length(text[:start]))
-        cursor.setPosition(block.position() + utf16_length(text[:end]), QTextCursor.MoveMode.KeepAnchor)
-        self.setTextCursor(cursor)
-        self.centerCursor()
-
-    def visible_rows(self) -> Iterator[tuple[OutputRow, QTextBlock, QRectF]]:
-        block = self.firstVisibleBlock()
-        while block.isValid() and block.blockNumber() < len(self.rows):
-            area = self.blockBoundingGeometry(block).translated(self.contentOffset())
-            if area.top() > self.viewport().height():
-                return
-            area.setHeight(block.layout().boundingRect().height())
-            yield self.rows[block.blockNumber()], block, area
-            block = block.next()
+    def row_at(self, y: float) -> ShownRow | None:
+        return next((row for row, _, area in self.visible_rows() if area.top() <= y < area.bottom()), None)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         with Painter(self.viewport()) as painter:
             for row, block, area in self.visible_rows():
-                if row.is_exception or row.source == "mark":
-                    fill = tint(applied_theme(), self.exception_tone) if row.is_exception else applied_theme().raised
-                    painter.fillRect(QRectF(0, area.top(), self.viewport().width(), area.height()), colour(fill))
-                for found in self._highlights(block, area):
-                    painter.fillRect(found, colour(applied_theme().accent, MATCH_ALPHA))
+                if (band := self.columns.band(row)) is not None:
+                    painter.fillRect(area, colour(band))
+                for found in self._highlights(block):
+                    painter.fillRect(
+                        found.translated(self.contentOffset().x(), area.top() + ROW_SPACING / 2),
+                        colour(applied_theme().accent, MATCH_ALPHA),
+                    )
         super().paintEvent(event)
 
-    def _highlights(self, block: QTextBlock, area: QRectF) -> Iterator[QRectF]:
+    def _highlights(self, block: QTextBlock) -> Iterator[QRectF]:
+        """Yield the areas of the matches, relative to the block. Of a match that wraps, only the first line is highlighted."""
         text = block.text() if self.searched else ""
-        for start in occurrences(text, self.searched):
-            left, right = (self._x_of(block, text[:end]) for end in (start, start + len(self.searched)))
-            if left > self.viewport().width():
-                return
-            yield QRectF(left, area.top(), right - left, area.height())
-
-    def _x_of(self, block: QTextBlock, before: str) -> int:
-        cursor = QTextCursor(block)
-        cursor.setPosition(block.position() + utf16_length(before))
-        return self.cursorRect(cursor).left()
+        for _, start in zip(range(HIGHLIGHTS_MAX), occurrences(text, self.searched), strict=False):
+            first, last = (utf16_length(text[:end]) for end in (start, start + len(self.searched)))
+            line = block.layout().lineForTextPosition(first)
+            left, right = (line.cursorToX(position)[0] for position in (first, last))  # type: ignore[index]
+            yield QRectF(left, line.y(), right - left, line.height())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        was_at_end = self.is_at_end
         super().resizeEvent(event)
-        viewport = self.viewport().geometry()
-        self._gutter.setGeometry(viewport.left() - self._gutter_width, viewport.top(), self._gutter_width, viewport.height())
-        if was_at_end:
-            self.scroll_to_end()
+        self.fit_columns()
 
-    def _update_gutter(self, _area: QRect, _scrolled: int) -> None:
-        self._gutter.update()
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        super().mouseMoveEvent(event)
+        row = self.row_at(event.position().y())
+        self.viewport().setCursor(Qt.CursorShape.PointingHandCursor if row is not None and row.can_fold else Qt.CursorShape.IBeamCursor)
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        super().mouseReleaseEvent(event)
+        row = self.row_at(event.position().y())
+        if event.button() == Qt.MouseButton.LeftButton and row is not None and row.can_fold and not self.textCursor().hasSelection():
+            self.fold_toggled.emit(row)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Space folds and unfolds. Enter shows the row's record, or else does the same."""
+        row = self._row_at_cursor() if event.key() in PRESS_KEYS else None
+        record = None if row is None or event.key() == Qt.Key.Key_Space else self.columns.record_of(row)
+        if record is not None:
+            self.record_requested.emit(record)
+        elif row is not None and row.can_fold:
+            self.fold_toggled.emit(row)
+        else:
+            super().keyPressEvent(event)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        is_by_mouse = event.reason() == QContextMenuEvent.Reason.Mouse
+        row = self.row_at(event.pos().y()) if is_by_mouse else self._row_at_cursor()
+        menu = self.menu_for(row)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.popup(event.globalPos())
+
+    def menu_for(self, row: ShownRow | None) -> QMenu:
+        menu = QMenu(self)
+        menu.addAction(tr("Copy"), self.copy).setEnabled(self.textCursor().hasSelection())
+        if row is not None and not row.entry.is_mark:
+            printed = "".join(line.text + "\n" for line in row.message.rows)
+            menu.addAction(tr("Copy message as printed"), lambda: QGuiApplication.clipboard().setText(printed))
+        menu.addAction(tr("Select all"), self.selectAll)
+        if row is not None and (record := self.columns.record_of(row)) is not None:
+            menu.addAction(tr("Show record"), lambda: self.record_requested.emit(record))
+        return menu
+
+    def _row_at_cursor(self) -> ShownRow | None:
+        return self.rows[self.textCursor().blockNumber()] if self.rows else None
+
+    def _update_margins(self, _area: QRect, _scrolled: int) -> None:
+        self.left.update()
+        self.right.update()
 
 
 def occurrences(text: str, searched: str) -> Iterator[int]:
     """Yield where a text in lower case occurs, ignoring case."""
-    # The dotted capital I is the only letter that becomes longer in lower case.
-    lowered = text.replace("İ", "i").lower()
-    start = lowered.find(searched) if searched else -1
+    text = lowered(text)
+    start = text.find(searched) if searched else -1
     while start >= 0:
         yield start
-        start = lowered.find(searched, start + len(searched))
-
-
-def _dropped_count(before: Sequence[OutputRow], after: Sequence[OutputRow]) -> int:
-    """Return how many of the old rows are missing at the start of the new ones. All of them, unless the new ones continue the rest."""
-    old = [(row.at_ms, row.text) for row in before]
-    new = [(row.at_ms, row.text) for row in after]
-    for dropped, row in enumerate(old):
-        if new and row == new[0] and old[dropped:] == new[: len(old) - dropped]:
-            return dropped
-    return len(old)
+        start = text.find(searched, start + len(searched))

@@ -68,7 +68,7 @@ def test_the_card_replaces_the_banner_and_rewinds(page, qtbot):
     qtbot.waitUntil(lambda: QGuiApplication.clipboard().text() == "/project/main.py", timeout=60_000)
 
     click(overview.all_output)
-    output = context.content(CLIENT, "output")
+    output = context.content(CLIENT, "output").panel
     assert "KeyError" in context.stage.diagnosis.shown.headline
     assert TRACEBACK[-1] in output.view.toPlainText()
     assert not obstacles(context.window)
@@ -82,17 +82,17 @@ def test_the_card_replaces_the_banner_and_rewinds(page, qtbot):
 def test_the_output_can_be_searched(page):
     context, _ = page
     context.show_page(CLIENT, "output")
-    output = context.content(CLIENT, "output")
+    output = context.content(CLIENT, "output").panel
     context.window.activateWindow()
     QTest.qWaitForWindowActive(context.window)
     context.registry["edit.find"].trigger()
     QTest.keyClicks(context.window.focusWidget(), "RESERVED")
     lines = [output.view.textCursor().block().text()]
     for modifier in (Qt.KeyboardModifier.ShiftModifier, Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.NoModifier):
-        QTest.keyClick(output.search, Qt.Key.Key_Return, modifier)
+        QTest.keyClick(output.search.field, Qt.Key.Key_Return, modifier)
         lines.append(output.view.textCursor().block().text())
     assert lines == ["reserved B", "reserved A", "reserved B", "reserved A"]
-    assert output.count.whole_text() == "1 of 2"
+    assert output.search.count.whole_text() == "1 of 2"
 
 
 def test_the_page_follows_its_run_to_the_connected_application(page):
