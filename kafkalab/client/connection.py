@@ -23,6 +23,8 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.codec import Body, DecodeError, decode_response, encode_request, read_response_header
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
+from kafkalab.engine.telemetry.identity import Declaration
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.version import __version__
 
 if TYPE_CHECKING:
@@ -201,9 +203,14 @@ class ClientConnection:
             )
             raise Unreachable(text.format(address=self._name)) from e
 
+    def _software_name(self) -> str:
+        declaration = Declaration.of_tool()
+        is_named = declaration.application and not self._client_id.startswith(OWN_CLIENT_PREFIXES)
+        return declaration.software_name("kafkalab") if is_named else "kafkalab"
+
     def _open(self, address: Address) -> dict[int, tuple[int, int]]:
         timeout_s = min(CONNECT_TIMEOUT_S, self._timeout_s)
-        software: ApiVersionsRequest.Body = {"client_software_name": "kafkalab", "client_software_version": __version__}
+        software: ApiVersionsRequest.Body = {"client_software_name": self._software_name(), "client_software_version": __version__}
         try:
             self._transport.connect(address, timeout_s)
             if self._security.tls is not None:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections import Counter
 from collections.abc import Callable, Container, Iterable
+from contextlib import suppress
 from functools import lru_cache
 from ipaddress import ip_address
 from typing import Final, Literal, NamedTuple, get_args
@@ -16,6 +18,8 @@ UNNAMED: Final = "unnamed client"
 UNRESOLVED_INSTANCE: Final = "localhost"
 """The instance of a local connection whose process lookup is late or has failed. The process may be known from its other connections."""
 NAME_LENGTH_MAX: Final = 255
+NAME_VARIABLE: Final = "KAFKALAB_APPLICATION"
+"""The environment variable that sets the application name of a process and its children."""
 JAVA_NAME_OPTION: Final = "-Dkafkalab.application="
 """The JVM option that sets a Java process's application name. KafkaLab passes it to the processes that it starts."""
 BUILT_IN_PREFIX: Final = "kafkalab."
@@ -27,6 +31,9 @@ A built-in client's application name comes from its client id or its :class:`Dec
 user's clients may run in the same process.
 """
 _APPLICATION_WORD: Final = "app-"
+_ENCODED_WORD: Final = "hex-"
+"""Precedes an application name with characters that a software name cannot have."""
+_PLAIN_NAME: Final = re.compile(r"[A-Za-z0-9-]*")
 
 _DEFAULT_ID: Final = re.compile(r"(rdkafka|sarama|kgo|kafkajs|(producer|consumer|adminclient)-\d+|(kafka-python|aiokafka)-.*)?")
 _JAVA_ID: Final = re.compile(r"(producer|adminclient|consumer(?:-.+)?)-\d+")
@@ -123,19 +130,39 @@ class Declaration(NamedTuple):
     """What a built-in client says about itself. It is sent in the software name, as in ``kafkalab.app-shop.idle-on-purpose.LIBRARY``."""
 
     application: str = ""
-    """Letters, digits and hyphens. If empty, the application is named after the client id."""
+    """If empty, the application is named after the client id."""
     traits: tuple[Trait, ...] = ()
 
     @classmethod
     def of(cls, software_name: str) -> Declaration:
         words = software_name.split(".")[1:-1] if software_name.startswith(BUILT_IN_PREFIX) else []
-        applications = (word.removeprefix(_APPLICATION_WORD) for word in words if word.startswith(_APPLICATION_WORD))
-        return cls(next(applications, "")[:NAME_LENGTH_MAX], tuple(trait for trait in get_args(Trait) if trait in words))
+        application = next(filter(None, map(_application_in, words)), "")
+        return cls(application[:NAME_LENGTH_MAX], tuple(trait for trait in get_args(Trait) if trait in words))
+
+    @classmethod
+    def of_tool(cls) -> Declaration:
+        """Return the declaration of a tool, which has a name if it is part of a named command."""
+        return cls(os.environ.get(NAME_VARIABLE, "").strip()[:NAME_LENGTH_MAX])
+
+    def software_name(self, library: str) -> str:
+        if _PLAIN_NAME.fullmatch(self.application):
+            word = self.application and _APPLICATION_WORD + self.application
+        else:
+            word = _ENCODED_WORD + self.application.encode(errors="replace").hex()
+        return BUILT_IN_PREFIX + ".".join(filter(None, (word, *self.traits, library)))
 
     def config(self) -> dict[str, str]:
         """Return :data:`BUILT_IN_CONFIG` with this declaration."""
-        words = (self.application and _APPLICATION_WORD + self.application, *self.traits, _BUILT_IN_LIBRARY)
-        return {"client.software.name": BUILT_IN_PREFIX + ".".join(filter(None, words))}
+        return {"client.software.name": self.software_name(_BUILT_IN_LIBRARY)}
+
+
+def _application_in(word: str) -> str:
+    if word.startswith(_APPLICATION_WORD):
+        return word.removeprefix(_APPLICATION_WORD)
+    if word.startswith(_ENCODED_WORD):
+        with suppress(ValueError):
+            return bytes.fromhex(word.removeprefix(_ENCODED_WORD)).decode()
+    return ""
 
 
 def library_name(software_name: str) -> str:

@@ -16,7 +16,7 @@ from kafkalab.client.metadata import parse_bootstrap_servers
 from kafkalab.client.security import NEEDS_AUTHORITY
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.identity import BUILT_IN_CONFIG
+from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.tools.clients.measuring import print_metrics
 from kafkalab.tools.clients.settings import Settings
 from kafkalab.tools.frame.call import ToolCall
@@ -87,7 +87,13 @@ class ClientHandle:
         """The error that made the client unusable, if any."""
         self._is_probed = False
         self._statistics: str | None = None
-        settings = {**BUILT_IN_CONFIG, **settings, "bootstrap.servers": self._bootstrap, "log_level": 0, "error_cb": self._on_error}
+        settings = {
+            **Declaration.of_tool().config(),
+            **settings,
+            "bootstrap.servers": self._bootstrap,
+            "log_level": 0,
+            "error_cb": self._on_error,
+        }
         settings["throttle_cb"] = self._on_throttle
         if call.has("print-metrics"):
             settings |= {"statistics.interval.ms": STATISTICS_INTERVAL_MS, "stats_cb": self._on_statistics}

@@ -26,6 +26,7 @@ class FoundProcess(NamedTuple):
     framework: str = ""
     contained: ContainedProcess | None = None
     """Set instead of the other fields if the process is in another network namespace."""
+    has_given_name: bool = False
 
 
 class Miss(Enum):
@@ -118,10 +119,13 @@ class ProcessFinder:
             if (pid := owners.get(lookup.client)) is not None and (description := descriptions[pid]) is not None:
                 if lookup.forwarded_port is not None and is_forwarder(pid, lookup.client, lookup.forwarded_port):
                     continue
-                name = _claim_name(description, lookup.names_dir)
                 if description.start_id and lookup.names_dir is not None:
                     RunClients(lookup.names_dir).add(description.start_id, pid)
-                found[lookup] = FoundProcess(ClientIdentity(name, str(pid), "process", description.wrapper), description.framework)
+                if description.given_name:
+                    identity = ClientIdentity(description.given_name, str(pid), "process", description.program.name)
+                else:
+                    identity = ClientIdentity(_claim_name(description, lookup.names_dir), str(pid), "process", description.wrapper)
+                found[lookup] = FoundProcess(identity, description.framework, has_given_name=bool(description.given_name))
         return found
 
 

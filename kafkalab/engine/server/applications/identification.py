@@ -21,6 +21,7 @@ from kafkalab.engine.server.applications.container_networks import is_container
 from kafkalab.engine.server.applications.finder import FoundProcess, Miss, ProcessFinder
 from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.server.relay_header import Origin
+from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.identity import (
     NAME_LENGTH_MAX,
     UNRESOLVED_INSTANCE,
@@ -207,6 +208,8 @@ class Identification:
             return self._relayed_identity(self._origin, client_id)
         if self._client is not None and not self._client.is_local:
             return self._remote_identity(self._client, client_id)
+        if self._process is not None and self._process.has_given_name and not connector_of(client_id[:NAME_LENGTH_MAX]):
+            return self._process.identity._replace(alias=framework_name(client_id) or self._process.identity.alias)
         if self._process is not None:
             return self._local_identity(self._process.identity, client_id)
         return ClientIdentity(fallback_name(client_id or self._software_name), instance, known_by)

@@ -26,7 +26,7 @@ from kafkalab.engine.server.applications.process_names import (
     python_wrappers,
 )
 from kafkalab.engine.server.applications.programs import Program
-from kafkalab.engine.server.applications.run_clients import start_id_of
+from kafkalab.engine.server.applications.run_clients import given_name_of, start_id_of
 from kafkalab.engine.server.applications.sockets import ClientSocket, parse_host
 from kafkalab.engine.server.applications.time_budget import TimeBudget
 
@@ -41,6 +41,8 @@ class Description(NamedTuple):
     """The debugger or profiler that runs the program. Release 1.2 named the application after it."""
     start_id: str = ""
     """Set if KafkaLab has started the program."""
+    given_name: str = ""
+    """The name that the user has chosen, as in a Procfile. The program's own name is then an alias."""
 
 
 def find_owners(sockets: Collection[ClientSocket], known_pids: Sequence[int]) -> dict[ClientSocket, int] | None:
@@ -105,7 +107,7 @@ def _describe(process: psutil.Process, executable: str, command_line: Sequence[s
     if program is None:
         return None
     wrapper = next(iter(python_wrappers(command_line, directory)), "")
-    return Description(program, framework_of(program, command_line, directory), wrapper, start_id_of(process))
+    return Description(program, framework_of(program, command_line, directory), wrapper, start_id_of(process), given_name_of(process))
 
 
 def is_process_alive(pid: int) -> bool:

@@ -8,11 +8,14 @@ from __future__ import annotations
 import os
 import re
 from collections import defaultdict
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
 import psutil
+
+from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, NAME_VARIABLE
 
 START_ID_VARIABLE: Final = "KAFKALAB_START_ID"
 CLIENTS_MAX: Final = 500
@@ -32,14 +35,27 @@ def own_start_id(process: psutil.Process) -> str:
 
 def start_id_of(process: psutil.Process) -> str:
     """Return the id of a process or its nearest ancestor. A process that changes its title, as Celery's workers do, loses its own."""
+    return next(filter(None, map(own_start_id, _lineage(process))), "")
+
+
+def given_name_of(process: psutil.Process) -> str:
+    """Return the application name in the environment of a process, or of the nearest ancestor that KafkaLab has started."""
+    started = next(filter(own_start_id, _lineage(process)), process)
+    try:
+        name = process.environ().get(NAME_VARIABLE) or started.environ().get(NAME_VARIABLE, "")
+    except (psutil.Error, OSError):
+        return ""
+    return name.strip()[:NAME_LENGTH_MAX].encode(errors="replace").decode()
+
+
+def _lineage(process: psutil.Process) -> Iterator[psutil.Process]:
+    """Yield a process and those of its ancestors that run as the same user."""
     with suppress(psutil.Error, OSError):
         user = process.username()
         current: psutil.Process | None = process
         while current is not None and current.username() == user:
-            if start_id := own_start_id(current):
-                return start_id
+            yield current
             current = current.parent()
-    return ""
 
 
 class RunClients:
