@@ -5,6 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Final, Literal
 
+from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.engine.telemetry.runs import OutputLine, Run
+
 RUNS_MAX: Final = 20
 
 GraphNode = tuple[Literal["application", "group", "topic"], str]
@@ -44,6 +47,17 @@ class RememberedRun:
     log_path: str = ""
     signature: str = ""
     """Shows the app that wrote the file that the other fields are unchanged."""
+    name: str = ""
+    """The name that the user has given the program. By default, it is named after its command."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RememberedCrash:
+    """A program whose last start has failed, with the end of its output."""
+
+    run: Run
+    lines: tuple[OutputLine, ...] = field(default=(), repr=False)
+    exception: PrintedException | None = field(default=None, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,3 +87,6 @@ class RememberedProject:
     arrangement: Arrangement = Arrangement()
     runs: tuple[RememberedRun, ...] = ()
     """Oldest first."""
+    procfile: str = ""
+    """The file that lists the project's services. Their commands are not stored here."""
+    crashes: tuple[RememberedCrash, ...] = ()

@@ -132,7 +132,7 @@ class DesktopApp(Session):
         enabled = (read_traffic_state(folder_of(options)) or TrafficState()).enabled
         # Earlier versions had a single demo traffic setting for all clusters. If the user disabled it, demo traffic stays off by default.
         is_on_by_default = self._settings.value("traffic", True) in (True, "true")
-        if options.topics or options.compose_file:
+        if options.topics or options.compose_file or (self.launcher.procfile is not None and not enabled):
             return
         if enabled:
             self.gateway.start_workload()

@@ -52,6 +52,7 @@ from kafkalab.ui.widgets.basic import warning_box
 if TYPE_CHECKING:
     from kafkalab.analysis.recording.recording import Recording
     from kafkalab.lab.containers.docker.up import UpPlan
+    from kafkalab.lab.project.procfile import ProjectStart
 
 _log = logging.getLogger(__name__)
 
@@ -226,7 +227,7 @@ def show_open_error(text: str) -> None:
 
 
 def _first_entry(
-    app: QApplication, settings: QSettings, library: Library, options: ClusterOptions | Attachment, last: SavedCluster | None
+    app: QApplication, settings: QSettings, library: Library, options: ClusterOptions | Attachment, last: SavedCluster | None, project: str
 ) -> SavedCluster | None:
     """Return the cluster to open, or None if its directory is in use and the user chooses no other."""
     if last is not None:
@@ -236,7 +237,7 @@ def _first_entry(
     if isinstance(options, Attachment):
         return library.of_address(options.address, is_read_only=options.is_read_only, properties_file=options.properties_file)
     free = with_free_folder(app, options, settings)
-    return None if free is None else library.of_options(free)
+    return None if free is None else library.of_options(free, project)
 
 
 def run(
@@ -251,6 +252,7 @@ def run(
     lesson: str | None = None,
     reopens_last: bool = False,
     containers: UpPlan | None = None,
+    project: ProjectStart | None = None,
 ) -> int:
     """Run the desktop app and return its exit status.
 
@@ -263,6 +265,7 @@ def run(
     :param lesson: the id or file of a lesson to open on startup.
     :param reopens_last: open the cluster that was open last. ``options`` then apply only if there is none, or if it cannot be opened.
     :param containers: the containers to run with the first cluster.
+    :param project: the services to run with the first cluster.
     """
     if process is None and not isinstance(options, Attachment):
         process = start_host_process()
@@ -276,7 +279,7 @@ def run(
     if options is None:
         options = with_stored_layout(ClusterOptions(data_dir=library.default_folder), library.default_folder, given=())
     last = find_last_cluster(WindowSettings(settings), library) if reopens_last else LastCluster()
-    entry = _first_entry(app, settings, library, options, last.entry)
+    entry = _first_entry(app, settings, library, options, last.entry, "" if project is None else project.procfile.directory.name)
     if process is not None and (entry is None or entry.options is None):
         process.close()
         process = None
@@ -288,6 +291,10 @@ def run(
         with loop, collecting_rarely():
             control = options.control if isinstance(options, ClusterOptions) else ControlOptions()
             program = _Application(app, settings, library, log_file, on_shown, Recordings(app, settings), control)
-            return int(loop.run_until_complete(program.run(replace(entry, containers=containers), process, lesson, last.complaint)))
+            return int(
+                loop.run_until_complete(
+                    program.run(replace(entry, containers=containers, project=project), process, lesson, last.complaint)
+                )
+            )
     finally:
         asyncio.set_event_loop(None)

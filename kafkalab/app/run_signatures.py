@@ -32,5 +32,13 @@ def from_store(spec: RememberedRun, items: SavedItems) -> SavedRun:
 
 
 def _signature(spec: RememberedRun, key: str) -> str:
-    signed = (spec.application, spec.command, spec.directory, spec.variables, spec.has_python_hook, spec.log_path)
+    signed = (
+        spec.application,
+        spec.command,
+        spec.directory,
+        spec.variables,
+        spec.has_python_hook,
+        spec.log_path,
+        *filter(None, [spec.name]),
+    )
     return hmac.new(key.encode(errors="replace"), msgspec.json.encode(signed), "sha256").hexdigest()

@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 from functools import partial
+from pathlib import Path
 
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
 from kafkalab.app.autosave import Autosave
+from kafkalab.app.crashes import crashes_of, report_of
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import folder_of
 from kafkalab.app.run_signatures import from_store, to_store
 from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.lab.data_dir.json_file import UnusableFile
 from kafkalab.lab.data_dir.project_file import FILE_NAME, encode_project, read_project
+from kafkalab.lab.project.procfile import Procfile, ProcfileError, read_procfile
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.listings.remembered import to_remember
+from kafkalab.ui.shell.parts.stage import CLIENTS
 
 
 class SavedProject(Autosave[RememberedProject]):
@@ -30,25 +34,41 @@ class SavedProject(Autosave[RememberedProject]):
         self._has_started = False
         self._built_in_names: set[str] = set()
         self._removed_names: set[str] = set()
+        self._start = session.switcher.current.project
         session.gateway.finished.connect(self._restore)
         session.pump.changed.connect(self._note_change)
         self._context.services.programs.changed.connect(self._drop_removed_clients)
         self._context.services.launcher.changed.connect(self._save_soon)
+        self._context.services.launcher.procfile_changed.connect(self._list_applications)
         self._drop_removed_clients()
         self._load()
+        if self._context.services.launcher.procfile is not None:
+            # The tour is about the demo traffic, which a project does not have.
+            self._context.services.tour_offer = list
+            self._context.show_page(CLIENTS, "all")
 
     def _load(self) -> str:
         """Show the stored project, and return why its file cannot be used, if it cannot."""
+        problem = ""
         try:
             self._note_loaded(read_project(self._folder) or RememberedProject())
         except UnusableFile as error:
-            return tr_message(str(error))
+            problem = tr_message(str(error))
         self._context.services.arrangement = self._latest.arrangement
         launcher = self._context.services.launcher
         launcher.remove(launcher.saved)
         launcher.add(from_store(spec, self._context.saved) for spec in self._latest.runs if spec.application)
-        self._list_applications()
-        return ""
+        launcher.set_procfile(self._procfile())
+        return problem
+
+    def _procfile(self) -> Procfile | None:
+        if self._start is not None:
+            return self._start.procfile
+        try:
+            return read_procfile(Path(self._latest.procfile)) if self._latest.procfile else None
+        except ProcfileError as error:
+            self._context.tell(tr_message(str(error)).partition("\n")[0], error=True)
+            return None
 
     def _list_applications(self) -> None:
         """List the remembered applications, and those that are known only by their command."""
@@ -68,13 +88,27 @@ class SavedProject(Autosave[RememberedProject]):
         # Read the file again, because another process may have had the directory until now.
         elif (problem := self._load()) and result.ok:
             self._context.tell(tr("This cluster's applications are not remembered. {reason}").format(reason=problem))
+        if result.ok and not self._has_started:
+            self._open_project()
         self._has_started = True
         self._is_saving = True
+        self._save_soon()
+
+    def _open_project(self) -> None:
+        """Tell the new cluster about the last crashes, and start the services that the user has asked for."""
+        host = self._session.host
+        reports = [report_of(crash) for crash in self._latest.crashes]
+        if reports:
+            self._context.jobs.start(lambda _: [host.forward("report_run", report) for report in reports], on_error=lambda error: None)
+        if self._start is not None and self._start.names is not None:
+            self._context.services.start_services(self._start.names)
+        if self._start is not None and self._start.warning:
+            self._context.tell(tr_message(self._start.warning), error=True)
 
     def _note_change(self, change: ChangeSet) -> None:
         if self._session.host.may_start:
             self._is_saving = False
-        if Part.APPLICATIONS in change or self._context.services.arrangement is not self._latest.arrangement:
+        if change.touches(Part.APPLICATIONS, Part.RUNS) or self._context.services.arrangement is not self._latest.arrangement:
             self._save_soon()
 
     def _drop_removed_clients(self) -> None:
@@ -91,11 +125,15 @@ class SavedProject(Autosave[RememberedProject]):
 
     def _current(self) -> RememberedProject:
         services = self._context.services
+        procfile = services.launcher.procfile
+        added = (saved for saved in services.launcher.saved if saved.service is None)
         used = (each for each in to_remember(self._session.cluster) if each.groups or each.reads or each.writes)
         return RememberedProject(
             applications=tuple(each for each in used if each.name not in self._removed_names),
             arrangement=services.arrangement,
-            runs=tuple(to_store(saved, self._context.saved) for saved in services.launcher.saved if saved.spec.application),
+            runs=tuple(to_store(saved, self._context.saved) for saved in added if saved.spec.application),
+            procfile=self._latest.procfile if procfile is None else str(procfile.path),
+            crashes=tuple(crashes_of(self._session.cluster)),
         )
 
     def _store(self, value: RememberedProject) -> None:

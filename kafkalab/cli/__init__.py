@@ -32,6 +32,7 @@ from kafkalab.cli.plain_help import PlainHelpCommand
 from kafkalab.cli.record_files import add_record_files
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file, with_recording
 from kafkalab.cli.run import run as run_command
+from kafkalab.cli.up import up
 from kafkalab.engine.common.missing_parts import require_window
 
 commands = typer.Typer(
@@ -167,6 +168,7 @@ commands.command(name="open")(open_file)
 commands.command(name="exec", cls=PlainHelpCommand, context_settings={"allow_interspersed_args": False})(execute)
 commands.command(name="run", context_settings={"allow_interspersed_args": False})(run_command)
 commands.command(cls=PlainHelpCommand, context_settings={"allow_interspersed_args": False})(audit)
+commands.command()(up)
 commands.add_typer(compose_commands, name="compose")
 commands.command()(ps)
 commands.command(cls=CtlCommand, context_settings={"ignore_unknown_options": True})(ctl)

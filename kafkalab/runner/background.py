@@ -42,22 +42,25 @@ class BackgroundRuns:
         directory: str,
         variables: Mapping[str, str],
         *,
+        name: str = "",
         has_python_hook: bool = False,
         inherited: Mapping[str, str] | None = None,
     ) -> str:
         """Run a command without a terminal, and return the run's id.
 
         :param variables: environment variables. Their values may have placeholders such as ``{bootstrap}``, as with ``--env``.
+        :param name: the program's application name. By default, it is derived from the command.
         :param inherited: the environment to which they are added. By default, this is the environment of this process.
         :raises ValueError: if the command is empty.
         """
         if not command:
             raise ValueError("The command is empty.")
         directory = os.path.abspath(directory)
-        subject = tuple(command), directory
+        subject = name, tuple(command), directory
         return self._spawn(
             subject,
             "start",
+            name=name,
             command=tuple(command),
             directory=directory,
             templates=dict(variables),

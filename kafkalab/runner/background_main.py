@@ -76,6 +76,7 @@ def _running(
     cleanup: Cleanup,
     *,
     run_id: str,
+    name: str,
     command: tuple[str, ...],
     directory: str,
     templates: Mapping[str, str],
@@ -86,7 +87,14 @@ def _running(
         return _in_directory(directory, cluster.launch_of(command, {**DEFAULT_TEMPLATES, **templates}, without_terminal(inherited)))
 
     options = RunOptions(
-        command=command, directory=directory, origin="app", routes=APART, run_id=run_id, has_python_hook=has_python_hook, can_restart=True
+        name=name,
+        command=command,
+        directory=directory,
+        origin="app",
+        routes=APART,
+        run_id=run_id,
+        has_python_hook=has_python_hook,
+        can_restart=True,
     )
     with closing(Runner(options, prepare, cluster.report_run, cleanup, wait_for_news=cluster.wait_for_news)) as runner:
         # The run has the reason.

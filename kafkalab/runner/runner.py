@@ -13,6 +13,7 @@ from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
+from kafkalab.engine.telemetry.identity import NAME_VARIABLE
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, Run, RunOrigin
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.processes.cleanup import Cleanup
@@ -44,6 +45,8 @@ class RunOptions:
     """The program's working directory."""
     origin: RunOrigin
     routes: Sequence[Route]
+    name: str = ""
+    """The name that the user has given the program. By default, it is derived from the command."""
     run_id: str = ""
     has_python_hook: bool = False
     can_restart: bool = False
@@ -96,8 +99,8 @@ class Runner:
         self.repeating_warning: RepeatedLine | None = None
         """What the program was still logging when it last ended."""
         self.run = Run(
-            id=options.run_id or id_of(options.origin, options.command, options.directory),
-            name=name_of(options.command, options.directory),
+            id=options.run_id or id_of(options.origin, options.name or options.command, options.directory),
+            name=options.name or name_of(options.command, options.directory),
             origin=options.origin,
             state="exited",
             started_ms=wall_ms(),
@@ -204,6 +207,8 @@ class Runner:
 
     def _launch(self, launch: Launch, fresh: Run) -> None:
         options = self._options
+        if options.name:
+            launch = launch._replace(environment={**launch.environment, NAME_VARIABLE: options.name})
         if options.has_python_hook:
             launch = launch._replace(environment={**launch.environment, **self._python_hook().environment(launch.environment)})
         self._secrets.add_variables(launch.environment)

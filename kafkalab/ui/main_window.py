@@ -18,7 +18,7 @@ from kafkalab.ui.bridge.fault_undo import FaultUndo
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.installing import install_features
-from kafkalab.ui.itemmodels.sidebar import Place
+from kafkalab.ui.itemmodels.sidebar import CLIENTS, Place
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
@@ -177,6 +177,7 @@ class MainWindow(QMainWindow):
 
     def _build_docks(self) -> None:
         self.sidebar = Sidebar(self.cluster, self._places_under(""), self.context.findings)
+        self.sidebar.offer(CLIENTS, self.registry["runs.run"])
         self.sidebar.context_requested.connect(self.show_context_menu)
         self.sidebar.chosen.connect(self.show_link)
         self.sidebar.clicked.connect(self._focus_empty_trace)

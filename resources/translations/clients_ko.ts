@@ -386,6 +386,14 @@
       <translation>애플리케이션</translation>
     </message>
     <message>
+      <source>{running} of {count} running</source>
+      <translation>{count}개 중 {running}개 실행 중</translation>
+    </message>
+    <message>
+      <source>from {path}</source>
+      <translation>출처: {path}</translation>
+    </message>
+    <message>
       <source>1 client</source>
       <translation>클라이언트 1개</translation>
     </message>
@@ -651,7 +659,108 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/clients/output_tab.py</name>
+    <name>kafkalab/ui/features/clients/output_columns.py</name>
+    <message>
+      <source>Show record</source>
+      <translation>레코드 보기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/clients/output_panel.py</name>
+    <message>
+      <source>Service</source>
+      <translation>서비스</translation>
+    </message>
+    <message>
+      <source>Level</source>
+      <translation>레벨</translation>
+    </message>
+    <message>
+      <source>All levels</source>
+      <translation>모든 레벨</translation>
+    </message>
+    <message>
+      <source>Info and above</source>
+      <translation>정보 이상</translation>
+    </message>
+    <message>
+      <source>Warnings and errors</source>
+      <translation>경고 및 오류</translation>
+    </message>
+    <message>
+      <source>Errors</source>
+      <translation>오류</translation>
+    </message>
+    <message>
+      <source>Follow latest</source>
+      <translation>최신 따라가기</translation>
+    </message>
+    <message>
+      <source>Wrap</source>
+      <translation>줄 바꿈</translation>
+    </message>
+    <message>
+      <source>Show as printed</source>
+      <translation>출력된 그대로 보기</translation>
+    </message>
+    <message>
+      <source>Copy all</source>
+      <translation>모두 복사</translation>
+    </message>
+    <message>
+      <source>Output</source>
+      <translation>출력</translation>
+    </message>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Stream</source>
+      <comment>stdout or stderr</comment>
+      <translation>스트림</translation>
+    </message>
+    <message>
+      <source>All services</source>
+      <translation>모든 서비스</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} services</source>
+      <translation>
+        <numerusform>서비스 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>No line matches the filters.</source>
+      <translation>필터와 일치하는 줄이 없습니다.</translation>
+    </message>
+    <message>
+      <source>This recording was saved without keys and values, so it has no output.</source>
+      <translation>이 녹화는 키와 값을 제외하고 저장되어 출력이 없습니다.</translation>
+    </message>
+    <message>
+      <source>This recording was saved without the output of programs.</source>
+      <translation>이 녹화는 프로그램 출력 없이 저장되었습니다.</translation>
+    </message>
+    <message>
+      <source>What the services print appears here.</source>
+      <translation>서비스의 출력이 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>What the program prints appears here.</source>
+      <translation>프로그램의 출력이 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Do not wrap</source>
+      <translation>줄 바꿈 해제</translation>
+    </message>
+    <message>
+      <source>Show as columns</source>
+      <translation>열로 나누어 보기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/clients/output_search.py</name>
     <message>
       <source>Search the output…</source>
       <translation>출력 검색…</translation>
@@ -667,39 +776,6 @@
     <message>
       <source>Next match</source>
       <translation>다음 일치 항목</translation>
-    </message>
-    <message>
-      <source>Follow latest</source>
-      <translation>최신 따라가기</translation>
-    </message>
-    <message>
-      <source>Copy all</source>
-      <translation>모두 복사</translation>
-    </message>
-    <message>
-      <source>What the program prints appears here.</source>
-      <translation>프로그램의 출력이 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-      <source>This recording was saved without keys and values, so it has no output.</source>
-      <translation>이 녹화는 키와 값을 제외하고 저장되어 출력이 없습니다.</translation>
-    </message>
-    <message>
-      <source>This recording was saved without the output of programs.</source>
-      <translation>이 녹화는 프로그램 출력 없이 저장되었습니다.</translation>
-    </message>
-    <message>
-      <source>Time</source>
-      <translation>시각</translation>
-    </message>
-    <message>
-      <source>Stream</source>
-      <comment>stdout or stderr</comment>
-      <translation>스트림</translation>
-    </message>
-    <message>
-      <source>Output</source>
-      <translation>출력</translation>
     </message>
     <message numerus="yes">
       <source>{n} lines</source>
@@ -724,24 +800,28 @@
       <source>Output</source>
       <translation>출력</translation>
     </message>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Copy message as printed</source>
+      <translation>메시지를 출력된 그대로 복사</translation>
+    </message>
+    <message>
+      <source>Select all</source>
+      <translation>모두 선택</translation>
+    </message>
+    <message>
+      <source>Show record</source>
+      <translation>레코드 보기</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/clients/overview.py</name>
     <message>
       <source>Records per second</source>
       <translation>초당 레코드</translation>
-    </message>
-    <message>
-      <source>Application</source>
-      <translation>애플리케이션</translation>
-    </message>
-    <message>
-      <source>Status</source>
-      <translation>상태</translation>
-    </message>
-    <message>
-      <source>Lag</source>
-      <translation>랙</translation>
     </message>
     <message>
       <source>Last 2 min</source>
@@ -772,18 +852,34 @@
       <translation>활동</translation>
     </message>
     <message>
-      <source>Applications appear here when they connect to the bootstrap address.</source>
-      <translation>애플리케이션이 부트스트랩 주소에 연결하면 여기에 표시됩니다.</translation>
+      <source>Application</source>
+      <translation>애플리케이션</translation>
     </message>
     <message>
-      <source>All applications</source>
-      <translation>모든 애플리케이션</translation>
+      <source>Status</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Lag</source>
+      <translation>랙</translation>
+    </message>
+    <message>
+      <source>Command</source>
+      <translation>명령</translation>
+    </message>
+    <message>
+      <source>Applications appear here when they connect to the bootstrap address.</source>
+      <translation>애플리케이션이 부트스트랩 주소에 연결하면 여기에 표시됩니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} applications</source>
       <translation>
         <numerusform>애플리케이션 {n}개</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>All applications</source>
+      <translation>모든 애플리케이션</translation>
     </message>
   </context>
   <context>

@@ -2829,6 +2829,68 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/lab/project/environment.py</name>
+    <message>
+      <source>{name} in .env is replaced with this cluster's address.</source>
+      <translation>.env의 {name} 값은 이 클러스터의 주소로 바뀝니다.</translation>
+    </message>
+    <message>
+      <source>PORT must be a port number, not {text!r}.</source>
+      <translation>PORT는 포트 번호여야 합니다. 현재 값: {text!r}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/project/procfile.py</name>
+    <message>
+      <source>{path} has no service named {name}. It has: {names}.</source>
+      <translation>{path}에 {name} 서비스가 없습니다. 있는 서비스: {names}.</translation>
+    </message>
+    <message>
+      <source>{path}, line {number}: {problem}</source>
+      <translation>{path}, {number}번째 줄: {problem}</translation>
+    </message>
+    <message>
+      <source>{path} has no service. Add a line such as billing: python billing.py</source>
+      <translation>{path}에 서비스가 없습니다. billing: python billing.py 같은 줄을 추가하세요</translation>
+    </message>
+    <message>
+      <source>A line starts with a name and a colon, as in billing: python billing.py. Use letters, digits, - and _.</source>
+      <translation>각 줄은 billing: python billing.py처럼 이름과 콜론으로 시작합니다. 이름에는 글자, 숫자, -, _를 사용하세요.</translation>
+    </message>
+    <message>
+      <source>The name {name} is used twice.</source>
+      <translation>{name} 이름이 두 번 쓰였습니다.</translation>
+    </message>
+    <message>
+      <source>{name} has no command.</source>
+      <translation>{name}에 명령이 없습니다.</translation>
+    </message>
+    <message>
+      <source>A command cannot contain a null character.</source>
+      <translation>명령에는 널 문자를 넣을 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>A project has at most {number} commands.</source>
+      <translation>프로젝트의 명령은 최대 {number}개입니다.</translation>
+    </message>
+    <message>
+      <source>{path} does not exist. Create it with one line for each service:
+
+{example}</source>
+      <translation>{path} 파일이 없습니다. 서비스마다 한 줄씩 적어서 만드세요:
+
+{example}</translation>
+    </message>
+    <message>
+      <source>{path} does not exist. To run the services of {compose_file}, use kafkalab compose up. Or create the file with one line for each service:
+
+{example}</source>
+      <translation>{path} 파일이 없습니다. {compose_file}의 서비스를 실행하려면 kafkalab compose up을 사용하세요. 또는 서비스마다 한 줄씩 적어서 파일을 만드세요:
+
+{example}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/lab/queries/applications.py</name>
     <message>
       <source>The status of {app} is {status}. {reason}</source>
@@ -3065,6 +3127,13 @@
     <message>
       <source>TLS, users and ACLs. Certificates and passwords are generated for you.</source>
       <translation>TLS, 사용자, ACL을 사용합니다. 인증서와 비밀번호는 자동으로 생성됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/saved/project_cluster.py</name>
+    <message>
+      <source>Port {busy} is in use, so this cluster is on port {free}. A program that has port {port} in its code or its configuration does not reach this cluster, and may silently use another one.</source>
+      <translation>{busy} 포트가 사용 중이어서 이 클러스터는 {free} 포트를 사용합니다. 코드나 설정에 {port} 포트가 적힌 프로그램은 이 클러스터에 연결되지 않으며, 알리지 않고 다른 클러스터를 사용할 수 있습니다.</translation>
     </message>
   </context>
   <context>

@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/ui/features/runs/all_services.py</name>
+    <message>
+      <source>The release command failed, so no service was started. See its output.</source>
+      <translation>release 명령이 실패하여 서비스를 시작하지 않았습니다. 출력을 확인하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/runs/controls.py</name>
     <message>
       <source>Stop {app}</source>
@@ -39,6 +46,46 @@
   <context>
     <name>kafkalab/ui/features/runs/feature.py</name>
     <message>
+      <source>Stop</source>
+      <translation>중지</translation>
+    </message>
+    <message>
+      <source>Restart</source>
+      <translation>재시작</translation>
+    </message>
+    <message>
+      <source>Start</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>The release command is running.</source>
+      <translation>release 명령이 실행 중입니다.</translation>
+    </message>
+    <message>
+      <source>No program is waiting to be started.</source>
+      <translation>시작을 기다리는 프로그램이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Start all</source>
+      <translation>모두 시작</translation>
+    </message>
+    <message>
+      <source>Stop all</source>
+      <translation>모두 중지</translation>
+    </message>
+    <message>
+      <source>No program is running.</source>
+      <translation>실행 중인 프로그램이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Start selected</source>
+      <translation>선택 항목 시작</translation>
+    </message>
+    <message>
+      <source>Stop selected</source>
+      <translation>선택 항목 중지</translation>
+    </message>
+    <message>
       <source>Run</source>
       <comment>program</comment>
       <translation>실행</translation>
@@ -60,16 +107,8 @@
       <translation>애플리케이션 시작</translation>
     </message>
     <message>
-      <source>Start</source>
-      <translation>시작</translation>
-    </message>
-    <message>
       <source>Stop application</source>
       <translation>애플리케이션 중지</translation>
-    </message>
-    <message>
-      <source>Stop</source>
-      <translation>중지</translation>
     </message>
     <message>
       <source>Stops a program that KafkaLab has started, with its child processes.</source>
@@ -78,10 +117,6 @@
     <message>
       <source>Restart application</source>
       <translation>애플리케이션 재시작</translation>
-    </message>
-    <message>
-      <source>Restart</source>
-      <translation>재시작</translation>
     </message>
     <message>
       <source>Stops the program and starts it again. Its group does not wait for the old member's session to expire.</source>
@@ -156,6 +191,10 @@
       <translation>프로그램이 실행 중이 아닙니다.</translation>
     </message>
     <message>
+      <source>This command is in the Procfile. Change it there, and restart the service.</source>
+      <translation>이 명령은 Procfile에 있습니다. 그 파일에서 수정한 뒤 서비스를 재시작하세요.</translation>
+    </message>
+    <message>
       <source>No command is saved for this application.</source>
       <translation>이 애플리케이션에 저장된 명령이 없습니다.</translation>
     </message>
@@ -202,6 +241,57 @@
     <message>
       <source>The file does not exist yet. It is read once it does.</source>
       <translation>파일이 아직 없습니다. 파일이 생기면 읽습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/runs/procfile_actions.py</name>
+    <message>
+      <source>Choose the directory that has the Procfile</source>
+      <translation>Procfile이 있는 디렉터리 선택</translation>
+    </message>
+    <message>
+      <source>Choose the project's directory</source>
+      <translation>프로젝트 디렉터리 선택</translation>
+    </message>
+    <message>
+      <source>Open project…</source>
+      <translation>프로젝트 열기…</translation>
+    </message>
+    <message>
+      <source>Opens a directory's own cluster, and lists the services of its Procfile</source>
+      <translation>디렉터리 전용 클러스터를 열고 Procfile의 서비스를 표시합니다</translation>
+    </message>
+    <message>
+      <source>Save as Procfile…</source>
+      <translation>Procfile로 저장…</translation>
+    </message>
+    <message>
+      <source>Writes the commands from Run… to a file that kafkalab up starts, and that you can share</source>
+      <translation>실행…의 명령을 kafkalab up으로 시작하고 공유할 수 있는 파일에 씁니다</translation>
+    </message>
+    <message>
+      <source>Run a program first.</source>
+      <translation>먼저 프로그램을 실행하세요.</translation>
+    </message>
+    <message>
+      <source>{path} already exists. Replace it?</source>
+      <translation>{path} 파일이 이미 있습니다. 바꾸시겠습니까?</translation>
+    </message>
+    <message>
+      <source>Replace</source>
+      <translation>바꾸기</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Saved {path}. Start it with kafkalab up.</source>
+      <translation>{path}에 저장했습니다. kafkalab up으로 시작하세요.</translation>
+    </message>
+    <message>
+      <source>These variables were left out, because they may be secret. Put them in .env: {names}</source>
+      <translation>다음 변수는 비밀일 수 있어 제외했습니다. .env에 넣으세요: {names}</translation>
     </message>
   </context>
   <context>
@@ -283,6 +373,10 @@
       <translation>명령</translation>
     </message>
     <message>
+      <source>Optional. By default, the program is named after its command.</source>
+      <translation>선택 사항입니다. 기본적으로 명령에서 이름을 따옵니다.</translation>
+    </message>
+    <message>
       <source>Working directory</source>
       <translation>작업 디렉터리</translation>
     </message>
@@ -307,6 +401,10 @@
       <translation>클러스터가 설정하는 변수를 확인하는 중…</translation>
     </message>
     <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
       <source>KafkaLab sets {names}.</source>
       <translation>KafkaLab이 설정하는 변수: {names}.</translation>
     </message>
@@ -325,6 +423,10 @@
     <message>
       <source>A command and its environment cannot contain a null character.</source>
       <translation>명령과 환경 변수에는 널 문자를 넣을 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>A name can have letters, digits, - and _.</source>
+      <translation>이름에는 글자, 숫자, -, _를 쓸 수 있습니다.</translation>
     </message>
   </context>
   <context>

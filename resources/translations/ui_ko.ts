@@ -3679,6 +3679,22 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/listings/run_controls.py</name>
+    <message>
+      <source>{exception} at {place}</source>
+      <translation>{exception} ({place})</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/listings/service_output.py</name>
+    <message numerus="yes">
+      <source>{n} lines</source>
+      <translation>
+        <numerusform>{n}줄</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/listings/skips.py</name>
     <message>
       <source>Records skipped</source>
@@ -5628,8 +5644,8 @@
       <translation>KafkaLab이 시작한 컨테이너는 중지됩니다.</translation>
     </message>
     <message>
-      <source>The programs that you started with Run… are stopped.</source>
-      <translation>실행… 메뉴로 시작한 프로그램이 중지됩니다.</translation>
+      <source>The programs that KafkaLab has started are stopped.</source>
+      <translation>KafkaLab이 시작한 프로그램은 중지됩니다.</translation>
     </message>
     <message>
       <source>Stop and leave</source>

@@ -49,6 +49,14 @@ def read_variables(path: Path, environment: Mapping[str, str]) -> list[Property]
     return parse_variables(as_dotenv(text, path), path, environment, _expanded)
 
 
+def read_overrides(path: Path, inherited: Mapping[str, str], *, fixed: Mapping[str, str]) -> dict[str, str]:
+    """Return the variables of a file that overrides the inherited environment. References to the ``fixed`` variables get those values.
+
+    :raises ConfigError: if the file cannot be read or a line cannot be parsed. The message gives the location.
+    """
+    return {each.key: each.value for each in parse_variables(read_text(path), path, fixed, _expanded, earlier=inherited)}
+
+
 def parse_variables(
     text: str,
     path: Path,

@@ -30,10 +30,12 @@ def read_project(folder: Path) -> RememberedProject | None:
 
 
 def encode_project(project: RememberedProject) -> bytes:
-    """Return the file's content. To stay within the limits, the oldest applications and commands are left out."""
+    """Return the file's content. To stay within the limits, the oldest applications, commands and crashes are left out."""
     project = _limited(project)
     while len(_encoded(RememberedProject(runs=project.runs))) > SIZE_MAX_BYTES // 3:
         project = replace(project, runs=project.runs[1:])
+    while len(_encoded(RememberedProject(crashes=project.crashes))) > SIZE_MAX_BYTES // 7:
+        project = replace(project, crashes=project.crashes[1:])
     if len(_encoded(RememberedProject(arrangement=project.arrangement))) > SIZE_MAX_BYTES // 2:
         project = replace(project, arrangement=Arrangement())
     while len(content := _encoded(project)) > SIZE_MAX_BYTES:
@@ -42,7 +44,9 @@ def encode_project(project: RememberedProject) -> bytes:
 
 
 def _limited(project: RememberedProject) -> RememberedProject:
-    return replace(project, applications=project.applications[:APPLICATIONS_MAX], runs=project.runs[-RUNS_MAX:])
+    return replace(
+        project, applications=project.applications[:APPLICATIONS_MAX], runs=project.runs[-RUNS_MAX:], crashes=project.crashes[-RUNS_MAX:]
+    )
 
 
 def _encoded(project: RememberedProject) -> bytes:

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from kafkalab.lab.processes.batch_files import batch_call, is_batch_file
 from kafkalab.lab.processes.executables import startable
+from kafkalab.lab.processes.shell import cmd_call, shell_line_of
 
 
 class Streams(NamedTuple):
@@ -50,6 +51,8 @@ class ProcessTree:
         command = startable(command, environment)
         if sys.platform == "win32" and is_batch_file(command[0]):
             command, environment = batch_call(command, environment)
+        elif sys.platform == "win32" and (line := shell_line_of(command)) is not None:
+            command = cmd_call(line, environment)
         self._process = subprocess.Popen(
             command,
             env=environment,

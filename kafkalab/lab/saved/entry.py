@@ -17,6 +17,7 @@ from kafkalab.lab.plan.nodes import NodeOptions
 
 if TYPE_CHECKING:
     from kafkalab.lab.containers.docker.up import UpPlan
+    from kafkalab.lab.project.procfile import ProjectStart
 
 FILE_VERSION: Final = 1
 _ENTRY_TYPES: Final = {
@@ -85,6 +86,8 @@ class SavedCluster:
     """
     containers: UpPlan | None = field(default=None, compare=False)
     """The containers to run with the cluster. They are never saved, so Docker runs only when the user asks for it."""
+    project: ProjectStart | None = field(default=None, compare=False)
+    """The Procfile to open with the cluster. It is never saved, so services start only when the user asks for it."""
 
     @property
     def folder(self) -> Path | None:

@@ -100,6 +100,11 @@ def folder_for(options: ClusterOptions, default_folder: Path) -> Path:
     return options.data_dir or (default_folder.with_name(ZOOKEEPER) if options.zookeeper else default_folder)
 
 
+def project_folder(directory: Path, default_folder: Path) -> Path:
+    """Return the data directory of the cluster that belongs to a project's directory."""
+    return default_folder.parent / _CLUSTERS / _key(directory.name, hashlib.sha256(os.fsencode(directory)).hexdigest()[:8])
+
+
 def _project_name(options: ClusterOptions) -> str:
     return Path(options.compose_file).parent.name or "compose"
 
@@ -140,16 +145,24 @@ class Library:
 
     # --- entries that need not be saved yet ----------------------------------------------------------
 
-    def of_options(self, options: ClusterOptions) -> SavedCluster:
+    def of_options(self, options: ClusterOptions, project: str = "") -> SavedCluster:
         """Look up the saved cluster that uses the data directory in ``options``. The returned entry has the given options instead of its
         saved ones.
+
+        :param project: the name of the project that the cluster belongs to, if any.
         """
         folder = folder_for(options, self.default_folder).absolute()
+        project = project or (_project_name(options) if options.compose_file else "")
         if (known := self._in_folder(folder)) is None:
-            known = self._unsaved(_project_name(options) if options.compose_file else folder.resolve().name, str(folder))
-            if options.compose_file and folder.parent == self._folders:
+            known = self._unsaved(project or folder.resolve().name, str(folder))
+            if project and folder.parent == self._folders:
                 known = replace(known, key=folder.name)  # has_made() uses this key to recognize that KafkaLab chose the directory.
         return replace(known, options=replace(options, data_dir=folder))
+
+    def of_project(self, directory: Path) -> SavedCluster:
+        """Return the entry for the cluster that belongs to a project's directory."""
+        folder = project_folder(directory, self.default_folder)
+        return self.of_options(fitted(ClusterOptions(port=DEFAULT_PORT), folder), directory.name)
 
     def of_folder(self, folder: Path) -> SavedCluster:
         """Return the saved cluster entry for a data directory.

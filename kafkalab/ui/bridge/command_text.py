@@ -10,6 +10,7 @@ import sys
 from collections.abc import Iterable, Sequence
 from typing import Final
 
+from kafkalab.lab.processes.shell import shell_line_of
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import short_name
 
@@ -51,6 +52,11 @@ def split_command(text: str, *, is_windows: bool = IS_WINDOWS, has_environment_f
 def join_command(command: Sequence[str], *, is_windows: bool = IS_WINDOWS) -> str:
     """Return the text that :func:`split_command` turns into these arguments."""
     return " ".join(map(_quoted_for_windows if is_windows else _quoted_for_posix, command))
+
+
+def command_text(command: Sequence[str]) -> str:
+    """Return a command as the user has written it, in a field or in a Procfile."""
+    return shell_line_of(command) or join_command(command)
 
 
 def parse_variables(text: str) -> tuple[tuple[str, str], ...]:

@@ -12,6 +12,8 @@ from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.remembered import RememberedRun
 from kafkalab.lab.errors import HostError
+from kafkalab.lab.processes.shell import shell_command
+from kafkalab.lab.project.procfile import Procfile, Service
 from kafkalab.ui.language import tr
 
 if TYPE_CHECKING:
@@ -32,6 +34,8 @@ class SavedRun:
     """Whether its runner has yet to report to the cluster."""
     inherited: Mapping[str, str] = field(default_factory=dict)
     """The environment that its runner was given."""
+    service: Service | None = None
+    """Set if the command comes from the Procfile."""
 
     @property
     def is_log(self) -> bool:
@@ -43,11 +47,13 @@ class Launcher(QObject):
 
     changed = Signal()
     """Emitted when :attr:`saved` has changed."""
+    procfile_changed = Signal()
 
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self.saved: list[SavedRun] = []
         """Oldest first."""
+        self.procfile: Procfile | None = None
         self.why_not = tr("Programs cannot be run from this window.")
         """Why nothing can be started. Empty once a cluster is connected."""
         self.groups: frozenset[str] = frozenset()
@@ -86,14 +92,31 @@ class Launcher(QObject):
             self.saved.remove(saved)
         self.changed.emit()
 
+    def set_procfile(self, procfile: Procfile | None) -> None:
+        """Take the services of a Procfile. A service whose line has changed keeps running until it is started again."""
+        self.procfile = procfile
+        services = {service.name: service for service in procfile.commands} if procfile is not None else {}
+        known = {saved.service.name: saved for saved in self.saved if saved.service is not None}
+        for name, service in services.items():
+            assert procfile is not None, "it has services"
+            spec = RememberedRun(application=name, name=name, command=shell_command(service.line), directory=str(procfile.directory))
+            if name in known:
+                known[name].spec = spec
+                known[name].service = service
+            else:
+                self.saved.append(SavedRun(spec, service=service))
+        self.remove(saved for name, saved in known.items() if name not in services)
+        self.procfile_changed.emit()
+
     def rename(self, saved: SavedRun, application: str) -> None:
         """Note which application a command has turned out to be."""
         saved.spec = replace(saved.spec, application=application)
         self.changed.emit()
 
-    def launch(self, saved: SavedRun, inherited: Mapping[str, str]) -> None:
+    def launch(self, saved: SavedRun, inherited: Mapping[str, str], templates: Mapping[str, str]) -> None:
         """Give a command or a log file a new runner.
 
+        :param templates: variables with placeholders, in addition to the command's own.
         :raises HostError: if there is no cluster to report to.
         :raises OSError: if the runner's process cannot be started.
         """
@@ -113,7 +136,12 @@ class Launcher(QObject):
                 saved.run_id = self._current.follow(spec.application, spec.log_path, spec.directory)
             else:
                 saved.run_id = self._current.start(
-                    spec.command, spec.directory, dict(spec.variables), has_python_hook=spec.has_python_hook, inherited=inherited
+                    spec.command,
+                    spec.directory,
+                    {**templates, **dict(spec.variables)},
+                    name=spec.name,
+                    has_python_hook=spec.has_python_hook,
+                    inherited=inherited,
                 )
         saved.inherited = inherited
         saved.is_starting = True

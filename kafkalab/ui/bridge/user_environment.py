@@ -5,33 +5,18 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Mapping
-from typing import Final
 
 from kafkalab.lab.processes.executables import find_executable
 from kafkalab.lab.processes.login_shell import desktop_shell, login_environment
-from kafkalab.lab.processes.variables import path_entries, set_path_entries, without_own_variables
+from kafkalab.lab.processes.variables import path_entries, without_own_variables
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import short_name
-
-VENV_NAMES: Final = (".venv", "venv")
-_SCRIPTS: Final = "Scripts" if sys.platform == "win32" else "bin"
 
 
 def user_environment() -> dict[str, str]:
     """Return the app's environment without its own Python and Qt. The first call may wait for the login shell."""
     shell = desktop_shell()
     return dict(login_environment(shell)) if shell else without_own_variables(os.environ)
-
-
-def in_project(inherited: Mapping[str, str], directory: str) -> dict[str, str]:
-    """Activate the directory's virtual environment, if it has one."""
-    environment = dict(inherited)
-    candidates = (os.path.join(directory, name) for name in VENV_NAMES)
-    if venv := next((path for path in candidates if os.path.isfile(os.path.join(path, "pyvenv.cfg"))), ""):
-        environment["VIRTUAL_ENV"] = venv
-        environment.pop("PYTHONHOME", None)
-        set_path_entries(environment, "PATH", [os.path.join(venv, _SCRIPTS), *path_entries(environment, "PATH")])
-    return environment
 
 
 def executable_of(program: str, directory: str, environment: Mapping[str, str]) -> str:

@@ -15,6 +15,7 @@ from shiboken6 import isValid
 from kafkalab.app import run
 from kafkalab.app.session import Session
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.project.procfile import ProjectStart
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.features.clusters.start_page import StartPage
@@ -87,6 +88,7 @@ def use_program(
     *,
     resets_window: bool = False,
     reopens_last: bool = False,
+    project: ProjectStart | None = None,
 ) -> None:
     """Run the app with its settings and data in ``home``, and quit when the script finishes."""
     user, timer = User(), QTimer()
@@ -117,7 +119,11 @@ def use_program(
     timer.start(30)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("platformdirs.user_data_dir", lambda *_, **__: str(home / "data"))
-        assert run(first, settings_file=home / "window.ini", on_shown=follow, resets_window=resets_window, reopens_last=reopens_last) == 0
+        settings_file = home / "window.ini"
+        status = run(
+            first, settings_file=settings_file, on_shown=follow, resets_window=resets_window, reopens_last=reopens_last, project=project
+        )
+        assert status == 0
     for session in filter(isValid, sessions):
         session.discard()
     if not isinstance(ends[0], StopIteration):

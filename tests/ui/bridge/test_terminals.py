@@ -10,7 +10,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from kafkalab.ui.bridge import own_commands, terminals
+from kafkalab.lab.processes import own_commands
+from kafkalab.ui.bridge import terminals
 from kafkalab.ui.bridge.terminals import NoTerminalError, TerminalSetup, open_terminal, posix_commands, windows_command
 from tests.support.shells import needs_sh
 from tests.support.waiting import wait_for

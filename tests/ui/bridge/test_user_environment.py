@@ -10,7 +10,8 @@ import pytest
 
 import kafkalab
 from kafkalab.lab.processes.variables import without_own_variables
-from kafkalab.ui.bridge.user_environment import executable_of, in_project
+from kafkalab.lab.processes.virtual_environment import in_project
+from kafkalab.ui.bridge.user_environment import executable_of
 
 SCRIPTS = "Scripts" if sys.platform == "win32" else "bin"
 SUFFIX = ".exe" if sys.platform == "win32" else ""

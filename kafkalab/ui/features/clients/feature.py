@@ -74,6 +74,11 @@ def install(context: WindowContext) -> None:
         groups = trn("{n} group", "{n} groups", len(cluster.groups))
         if not cluster.can("see_clients"):
             return Heading(tr("Applications"), [groups])
+        if (procfile := context.services.launcher.procfile) is not None:
+            names = {service.name for service in procfile.services}
+            running = len(names & {run.name for run in cluster.runs.by_id.values() if run.is_running})
+            count = tr("{running} of {count} running").format(running=format_count(running), count=format_count(len(names)))
+            return Heading(tr("Applications"), [count, tr("from {path}").format(path=f"{procfile.directory.name}/{procfile.path.name}")])
         running = sum(any(member.is_running for member in members) for members in row_members(cluster).values())
         clients = tr("1 client") if cluster.client_words == "1" else tr("{count} clients").format(count=cluster.client_words)
         return Heading(tr("Applications"), [tr("{count} running").format(count=format_count(running)), clients, groups])

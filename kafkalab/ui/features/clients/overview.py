@@ -1,4 +1,7 @@
-"""The overview table, with one row per application. The built-in consumers that were added to a group share a row."""
+"""The table of applications, with their buttons and their output if KafkaLab runs them.
+
+The built-in consumers that were added to a group share a row.
+"""
 
 from __future__ import annotations
 
@@ -8,12 +11,17 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.features.clients.control_panel import ControlPanel
 from kafkalab.ui.features.clients.heading import activity_words, status_words
 from kafkalab.ui.features.clients.path import rate_words
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
+from kafkalab.ui.features.clients.row_buttons import BUTTONS_WIDTH, RowButtons
 from kafkalab.ui.itemmodels.tables import Column, Order
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.applications import Application, ShownStatus, TopicTraffic
+from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.rates import TimeSeries
 from kafkalab.ui.model.core.states import Sign, Tone
@@ -21,9 +29,11 @@ from kafkalab.ui.model.listings.built_in_groups import current_members, row_lag,
 from kafkalab.ui.model.listings.curves import recent_lag
 from kafkalab.ui.model.listings.lag_trend import trend_per_minute, trend_words
 from kafkalab.ui.model.listings.lags import Lag
+from kafkalab.ui.model.listings.run_controls import crash_cause, has_commands
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.panels.lag_curve import LagCurve
 from kafkalab.ui.shell.panels.table_panel import TablePanel
+from kafkalab.ui.shell.parts.services import CommandPanel
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import EmptyState
@@ -37,6 +47,7 @@ class _Row(NamedTuple):
     lag: Lag | None
     recent_lag: TimeSeries
     trend: int | None
+    controls: CommandPanel
 
 
 def _combined(name: str, first: Application, members: Sequence[Application]) -> Application:
@@ -96,52 +107,97 @@ def _rate_column(title: str, traffic: Callable[[Application], Mapping[str, Topic
     )
 
 
+def _columns(*, has_controls: bool) -> list[Column[_Row]]:
+    """Return the columns. The command and the buttons take the place of the traffic, which the user can show again."""
+    traffic: list[Column[_Row]] = [
+        Column(tr("Last 2 min"), lambda _: "", width=96, delegate=partial(LagCurve, history=lambda row: row.recent_lag)),
+        Column(
+            tr("Trend"),
+            lambda row: "" if row.trend is None else trend_words(row.trend),
+            lambda row: row.trend or 0,
+            tone=lambda row: row.status.sign.tone if row.trend and row.trend > 0 and row.status.sign.is_problem else Tone.MUTED,
+            width=92,
+        ),
+        _rate_column(tr("Fetch rate"), lambda application: application.reads, width=84),
+        _rate_column(tr("Write rate"), lambda application: application.writes, width=84),
+        _count_column(tr("Instances"), lambda application: len(application.instances), width=80),
+        Column(tr("Runs"), lambda row: _runs_text(row.application), lambda row: row.application.runs, mono=True, width=60, hidden=True),
+        Column(tr("Activity"), lambda row: activity_words(row.application), width=110, grows=True),
+    ]
+    columns: list[Column[_Row]] = [
+        Column(
+            tr("Application"),
+            lambda row: row.application.name,
+            lambda row: row.application.label,
+            name=True,
+            detail=lambda row: row.application.software,
+            label=lambda row: row.application.label,
+            width=130,
+            initial_order=Order.ASCENDING,
+        ),
+        Column(
+            tr("Status"),
+            lambda row: row.status_words,
+            lambda row: (-row.status.urgency, -row.application.seen_ms),
+            tone=lambda row: row.status.sign.tone,
+            detail=lambda row: row.status.reason,
+            width=160,
+            grows=has_controls,
+        ),
+        Column(tr("Lag"), lambda row: row.lag.cell if row.lag else "", lambda row: row.lag.records if row.lag else -1, mono=True, width=64),
+    ]
+    if not has_controls:
+        return [*columns, *traffic]
+    return [
+        *columns,
+        *(replace(column, hidden=True) for column in traffic),
+        Column(tr("Command"), lambda row: row.controls.command, mono=True, tone=lambda _: Tone.MUTED, stretches=True),
+        Column(
+            "",
+            lambda _: "",
+            width=BUTTONS_WIDTH,
+            detail=lambda row: " ".join(button.text for button in row.controls.buttons),
+            delegate=partial(RowButtons, buttons_of=lambda row: row.controls.buttons),
+        ),
+    ]
+
+
 class ApplicationsTable(RosterPage):
     """The table of applications. A double click opens an application's page."""
 
+    PARTS = (*RosterPage.PARTS, Part.RUNS, Part.APPLICATIONS)
+
     def __init__(self, context: WindowContext, roster: Roster) -> None:
         super().__init__(context, roster)
-        columns: list[Column[_Row]] = [
-            Column(
-                tr("Application"),
-                lambda row: row.application.name,
-                lambda row: row.application.label,
-                name=True,
-                detail=lambda row: row.application.software,
-                label=lambda row: row.application.label,
-                width=130,
-                initial_order=Order.ASCENDING,
-            ),
-            Column(
-                tr("Status"),
-                lambda row: row.status_words,
-                lambda row: (-row.status.urgency, -row.application.seen_ms),
-                tone=lambda row: row.status.sign.tone,
-                detail=lambda row: row.status.reason,
-                width=160,
-            ),
-            Column(
-                tr("Lag"), lambda row: row.lag.cell if row.lag else "", lambda row: row.lag.records if row.lag else -1, mono=True, width=64
-            ),
-            Column(tr("Last 2 min"), lambda _: "", width=96, delegate=partial(LagCurve, history=lambda row: row.recent_lag)),
-            Column(
-                tr("Trend"),
-                lambda row: "" if row.trend is None else trend_words(row.trend),
-                lambda row: row.trend or 0,
-                tone=lambda row: row.status.sign.tone if row.trend and row.trend > 0 and row.status.sign.is_problem else Tone.MUTED,
-                width=92,
-            ),
-            _rate_column(tr("Fetch rate"), lambda application: application.reads, width=84),
-            _rate_column(tr("Write rate"), lambda application: application.writes, width=84),
-            _count_column(tr("Instances"), lambda application: len(application.instances), width=80),
-            Column(tr("Runs"), lambda row: _runs_text(row.application), lambda row: row.application.runs, mono=True, width=60, hidden=True),
-            Column(tr("Activity"), lambda row: activity_words(row.application), width=110, grows=True),
-        ]
         sentence = tr("Applications appear here when they connect to the bootstrap address.")
         empty = EmptyState(sentence, context.registry["traffic.start"], extra=ActionButton(context.registry["runs.run"]))
-        self.panel = TablePanel(
-            context,
-            "application-health",
+        self._traffic = self._make_panel("application-health", _columns(has_controls=False), empty)
+        self._control_panel: ControlPanel[_Row] | None = None
+        self.panel = self._traffic
+        """The table that is shown."""
+        self._column.addWidget(self._traffic)
+
+    def refresh(self) -> None:
+        super().refresh()
+        context = self._context
+        unlisted = context.services.unlisted()
+        rows = [self._row(link, members) for link, members in row_members(context.cluster).items() if link not in unlisted]
+        has_controls = context.manages_cluster() and has_commands(context.cluster, bool(context.services.launcher.saved))
+        if has_controls and self._control_panel is None:
+            table = self._make_panel("application-controls", _columns(has_controls=True), role="panel")
+            self._control_panel = ControlPanel(context, table, lambda row: row.application)
+            self._column.addWidget(self._control_panel)
+        self._traffic.setVisible(not has_controls)
+        self.panel = self._traffic
+        if self._control_panel is not None:
+            self._control_panel.setVisible(has_controls)
+            self.panel = self._control_panel.panel if has_controls else self._traffic
+        self.panel.set_rows(rows, trn("{n} application", "{n} applications", len(rows)))
+
+    def _make_panel(self, key: str, columns: Sequence[Column[_Row]], empty: QWidget | None = None, role: str = "stage") -> TablePanel[_Row]:
+        panel = TablePanel(
+            self._context,
+            key,
             tr("All applications"),
             columns,
             lambda row: row.link.name if row.link.kind is LinkKind.APPLICATION else row.link,
@@ -149,14 +205,10 @@ class ApplicationsTable(RosterPage):
             kind=LinkKind.APPLICATION,
             empty=empty,
             former_column_count=11,
+            role=role,
         )
-        self.panel.activated.connect(lambda row: context.show_link(row.link))
-        self._column.addWidget(self.panel)
-
-    def refresh(self) -> None:
-        super().refresh()
-        rows = [self._row(link, members) for link, members in row_members(self._context.cluster).items()]
-        self.panel.set_rows(rows, trn("{n} application", "{n} applications", len(rows)))
+        panel.activated.connect(lambda row: self._context.show_link(row.link))
+        return panel
 
     def _row(self, link: Link, members: Sequence[Application]) -> _Row:
         """Build the row of one application, or of several that are listed as one. These show their most urgent status and their totals."""
@@ -169,6 +221,8 @@ class ApplicationsTable(RosterPage):
         if (mark := self._context.findings.marks.get(first.link)) is not None:
             status = ShownStatus(Sign(mark.sign.glyph, mark.label, mark.sign.tone), mark.headline)
             words = f"{mark.sign.glyph} {mark.label}"
+        if not self._context.hides_diagnoses and (cause := crash_cause(cluster, first)):
+            words = f"{words}: {cause}"
         recent = _total_series([recent_lag(member, cluster.now_ms) for member in current])
         return _Row(
             link=link,
@@ -178,4 +232,5 @@ class ApplicationsTable(RosterPage):
             lag=row_lag(cluster, members),
             recent_lag=recent,
             trend=trend_per_minute(recent) if first.is_running else None,
+            controls=self._context.services.command_panel(first),
         )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -11,6 +11,7 @@ from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.bridge.calls import HostError, Several, call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.launcher import SavedRun
+from kafkalab.ui.features.runs.preparation import Prepared, prepare
 from kafkalab.ui.features.runs.tracking import Tracking
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application
@@ -92,16 +93,21 @@ class Controls:
         self._send("stop_application", tr("Stop {app}").format(app=application.label), self.programs_of(application).stoppable)
 
     def restart(self, application: Application) -> None:
-        runs = self.programs_of(application).stoppable
+        programs = self.programs_of(application)
+        runs = programs.stoppable
         words = tr("Restart {app}").format(app=application.label)
-        if any(run.container for run in runs):
+        if services := [saved for saved in programs.commands if saved.service is not None]:
+            # Its line in the Procfile or a variable in .env may have changed.
+            services[0].is_starting = True
+            self._send("stop_application", words, runs, self._member_removal(runs, partial(self._launch, services[0], opens_page=False)))
+        elif any(run.container for run in runs):
             # A container keeps its name, so its old members can be recognized only while it is stopped.
             start = partial(self._send, "start_application", words, runs)
             self._send("stop_application", words, runs, self._member_removal(runs, start))
         else:
             self._send("restart_application", words, runs, self._member_removal(runs))
 
-    def start(self, name: str) -> None:
+    def start(self, name: str, *, opens_page: bool = True) -> None:
         """Start what is not running. A command that this user has not seen is shown instead."""
         application = self._context.cluster.applications.get(name)
         programs = self.programs_of(application)
@@ -117,7 +123,7 @@ class Controls:
         self._member_removal([run for run in programs.runs if not run.is_running])()
         self._send("start_application", tr("Start {app}").format(app=application.label), programs.idle_runs)
         for saved in idle:
-            self._launch(saved)
+            self._launch(saved, opens_page=opens_page)
 
     def run(self, spec: RememberedRun, replaced: SavedRun | None = None) -> None:
         """Keep and start a command or a log file that the user has just confirmed."""
@@ -134,7 +140,7 @@ class Controls:
             if replaced in self._launcher.saved:
                 self._launcher.remove([replaced])
             remove_members()
-            self._launch(saved)
+            self._launch(saved, opens_page=True)
 
         if stopped:
             # The old process must free its ports and partitions first.
@@ -195,33 +201,35 @@ class Controls:
     def _run_of(self, saved: SavedRun) -> Run | None:
         return self._context.cluster.runs.by_id.get(saved.run_id)
 
-    def _launch(self, saved: SavedRun) -> None:
-        from kafkalab.ui.bridge.user_environment import in_project, user_environment
-
-        directory = saved.spec.directory
+    def _launch(self, saved: SavedRun, *, opens_page: bool) -> None:
         saved.is_starting = True
         self._context.registry.refresh()
         self._context.jobs.start(
-            lambda _: {} if saved.is_log else in_project(user_environment(), directory),
-            on_result=partial(self._launch_with, saved),
+            lambda _: prepare(saved, self._launcher.procfile),
+            on_result=partial(self._launch_with, saved, opens_page),
             on_error=partial(self._fail, saved),
         )
 
-    def _launch_with(self, saved: SavedRun, inherited: Mapping[str, str]) -> None:
+    def _launch_with(self, saved: SavedRun, opens_page: bool, prepared: Prepared) -> None:
         saved.is_starting = False
+        if prepared.procfile not in (None, self._launcher.procfile):
+            self._launcher.set_procfile(prepared.procfile)
         if saved not in self._launcher.saved:
             return
         run = self._run_of(saved)
         # The same runner continues the same output. It cannot take up a virtual environment that was created in the meantime.
-        if run is not None and run.can_restart and inherited == saved.inherited:
+        is_unchanged = (
+            run is not None and prepared.inherited == saved.inherited and (saved.service is None or run.command == saved.spec.command)
+        )
+        if run is not None and run.can_restart and is_unchanged:
             self._send("start_application", tr("Start {app}").format(app=run.name), [run])
             return
         try:
-            self._launcher.launch(saved, inherited)
+            self._launcher.launch(saved, prepared.inherited, prepared.templates)
         except (HostError, OSError) as error:
             self._fail(saved, error)
         else:
-            self._tracking.await_report(saved)
+            self._tracking.await_report(saved, opens_page=opens_page)
 
     def _fail(self, saved: SavedRun, error: Exception) -> None:
         saved.is_starting = False

@@ -8,11 +8,15 @@ from functools import partial
 from kafkalab.analysis.remembered import RUNS_MAX
 from kafkalab.ui.bridge.expectations.expectation import Expectation
 from kafkalab.ui.bridge.expectations.subjects import Observed
+from kafkalab.ui.features.runs.all_services import AllServices
 from kafkalab.ui.features.runs.controls import Controls, Programs
+from kafkalab.ui.features.runs.procfile_actions import add_procfile_actions
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.links import LinkKind
+from kafkalab.ui.model.listings.run_controls import has_commands, has_crashed
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.parts.services import CommandButton, CommandPanel
 from kafkalab.ui.shell.parts.stage import CLIENT, CLIENTS
 from kafkalab.ui.shell.services.applications import shown_application
 from kafkalab.ui.widgets.actions import Action
@@ -26,6 +30,56 @@ def install(context: WindowContext) -> None:
     context.services.start_application = controls.start
     context.notice_handlers["start_application"] = lambda link: controls.start(link.name)
     context.page_buttons[CLIENT] = actions.buttons
+    context.services.command_panel = partial(_command_panel, controls)
+    _add_actions_for_all(context, AllServices(context, controls))
+    add_procfile_actions(context)
+
+
+def _command_panel(controls: Controls, application: Application) -> CommandPanel:
+    from kafkalab.ui.bridge.command_text import command_text
+
+    programs = controls.programs_of(application)
+    commands = [saved.spec.command for saved in programs.commands] or [run.command for run in programs.runs[-1:] if run.command]
+    text = " · ".join(dict.fromkeys(map(command_text, commands))) or ", ".join(run.container for run in programs.runs if run.container)
+    if programs.is_busy:
+        return CommandPanel(text)
+    if programs.stoppable:
+        stop = CommandButton(tr("Stop"), partial(controls.stop, application))
+        return CommandPanel(text, [stop, CommandButton(tr("Restart"), partial(controls.restart, application))])
+    start = CommandButton(tr("Start"), partial(controls.start, application.name, opens_page=False), has_crashed(application))
+    return CommandPanel(text, [start] if programs.can_start else [])
+
+
+def _add_actions_for_all(context: WindowContext, services: AllServices) -> None:
+    def why_no_start() -> str:
+        if services.is_waiting:
+            return tr("The release command is running.")
+        return context.services.launcher.why_not or ("" if services.startable() else tr("No program is waiting to be started."))
+
+    action = partial(Action, menu="Clients", on=[CLIENTS], is_offered=context.manages_cluster)
+    start = context.registry.add(
+        action("runs.start_all", tr("Start all"), lambda: services.start(services.startable()), order=13, why_not=why_no_start)
+    )
+    stop = context.registry.add(
+        action(
+            "runs.stop_all",
+            tr("Stop all"),
+            services.stop,
+            order=14,
+            why_not=lambda: "" if services.stoppable() else tr("No program is running."),
+        )
+    )
+
+    def buttons() -> Sequence[str]:
+        if not has_commands(context.cluster, bool(context.services.launcher.saved)):
+            return context.stage.pages[CLIENTS].buttons
+        is_selection = bool(context.services.chosen_applications())
+        start.setText(tr("Start selected") if is_selection else tr("Start all"))
+        stop.setText(tr("Stop selected") if is_selection else tr("Stop all"))
+        return ["runs.start_all", "runs.stop_all"]
+
+    context.services.start_services = services.start
+    context.page_buttons[CLIENTS] = buttons
 
 
 class _RunActions:
@@ -154,10 +208,10 @@ class _RunActions:
         context.tell(tr("The command was removed from the project."))
 
     def _start_tip(self) -> str:
-        from kafkalab.ui.bridge.command_text import join_command
+        from kafkalab.ui.bridge.command_text import command_text
 
         programs = self._programs()
-        lines = [tr("Runs {path}").format(path=join_command(saved.spec.command)) for saved in programs.idle_commands]
+        lines = [tr("Runs {path}").format(path=command_text(saved.spec.command)) for saved in programs.idle_commands]
         lines += [tr("Follows {path}").format(path=saved.spec.log_path) for saved in programs.idle_logs]
         return "\n".join(lines) or tr("Starts a program again that KafkaLab has run before.")
 
@@ -194,6 +248,8 @@ class _RunActions:
     def _why_no_command(self) -> str:
         if self._chosen() is None:
             return tr("Select an application first.")
+        if any(saved.service is not None for saved in self._programs().commands):
+            return tr("This command is in the Procfile. Change it there, and restart the service.")
         return "" if self._programs().commands else tr("No command is saved for this application.")
 
     def _why_in_use(self) -> str:

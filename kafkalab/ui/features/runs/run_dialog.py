@@ -9,11 +9,13 @@ from typing import Final
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QTextCursor, QTextOption
-from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from kafkalab.analysis.remembered import RememberedRun
+from kafkalab.lab.processes.virtual_environment import in_project
+from kafkalab.lab.project.procfile import NAME, NAME_LENGTH_MAX
 from kafkalab.ui.bridge.command_text import format_variables, join_command, parse_variables, split_command
-from kafkalab.ui.bridge.user_environment import executable_of, in_project, user_environment
+from kafkalab.ui.bridge.user_environment import executable_of, user_environment
 from kafkalab.ui.features.runs.saved_run_dialog import SavedRunDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
@@ -67,6 +69,8 @@ class RunDialog(SavedRunDialog):
         self.command.setPlainText(join_command(spec.command))
         self.command.moveCursor(QTextCursor.MoveOperation.End)
         self.command.return_pressed.connect(self.submit)
+        self.name = QLineEdit(spec.name, placeholderText=tr("Optional. By default, the program is named after its command."))
+        self.name.setMaxLength(NAME_LENGTH_MAX)
         self.executable = ElidedLabel("", "muted")
         self.directory = self.directory_field(tr("Working directory"), spec.directory or _default_directory())
         self.variables = _TextField(tr("Environment"), "KAFKA_BROKERS={bootstrap}", 3)
@@ -80,6 +84,7 @@ class RunDialog(SavedRunDialog):
 
         self.add_field(tr("Command"), self.command)
         self.form.addRow("", self.executable)
+        self.add_field(tr("Name"), self.name)
         self.add_field(tr("Working directory"), self.directory)
         self.add_field(tr("Environment"), self.variables)
         self.body.addWidget(self.provided)
@@ -94,7 +99,7 @@ class RunDialog(SavedRunDialog):
         )
 
     def tab_order(self) -> list[QWidget]:
-        return [self.command, self.directory.edit, self.variables, self.stacks]
+        return [self.command, self.name, self.directory.edit, self.variables, self.stacks]
 
     def say(self, text: str, role: str = "muted") -> None:
         # The help and the fields grow with their texts, and the dialog takes its height from their layout.
@@ -135,8 +140,12 @@ class RunDialog(SavedRunDialog):
             raise ValueError(tr("The command and its environment are too long. Put them in a script."))
         if "\0" in command + variables:
             raise ValueError(tr("A command and its environment cannot contain a null character."))
+        name = self.name.text().strip()
+        if name and not NAME.fullmatch(name):
+            raise ValueError(tr("A name can have letters, digits, - and _."))
         return replace(
             self.spec,
+            name=name,
             command=split_command(command),
             directory=self.existing_directory(self.directory),
             variables=parse_variables(variables),

@@ -40,9 +40,9 @@ class Tracking(QObject):
         self._new = {each: stopped for each, stopped in self._new.items() if each in self._launcher.saved}
         self._new[saved] = [other for other in self._launcher.saved if other is not saved and self._is_stopped(other)]
 
-    def await_report(self, saved: SavedRun) -> None:
+    def await_report(self, saved: SavedRun, *, opens_page: bool) -> None:
         """Open the application's page once the runner has reported, or say that it has not."""
-        self._awaited = saved
+        self._awaited = saved if opens_page else None
         QTimer.singleShot(REPORT_TIMEOUT_MS, self, partial(self._give_up, saved, saved.launched_ms))
 
     def _give_up(self, saved: SavedRun, launched_ms: float) -> None:
@@ -91,6 +91,8 @@ class Tracking(QObject):
             context.show_link(application.link)
         if not saved.is_log:
             self._launcher.groups = frozenset({*self._launcher.groups, *application.groups} & context.cluster.groups.keys())
+        if saved.service is not None:
+            return
         is_new = saved in self._new
         is_shared_log = saved.is_log and saved.spec.application == application.shared_name
         if saved.spec.application != application.name and not is_shared_log and (is_new or _has_connected(application)):

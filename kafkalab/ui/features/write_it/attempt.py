@@ -13,6 +13,7 @@ from kafkalab.exercises.folders import create_folder
 from kafkalab.exercises.process import check_in_process
 from kafkalab.exercises.results import CaseResult, CheckResult
 from kafkalab.exercises.runtimes import jars_to_download
+from kafkalab.lab.processes.virtual_environment import in_project
 from kafkalab.lab.runs.sources import Sources
 from kafkalab.lessons.errors import LessonError
 from kafkalab.ui.bridge.command_text import split_command
@@ -20,7 +21,7 @@ from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.bridge.java import JarsNeed
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.bridge.saved_items import SavedItems
-from kafkalab.ui.bridge.user_environment import in_project, user_environment
+from kafkalab.ui.bridge.user_environment import user_environment
 from kafkalab.ui.features.write_it.workspace import Workspace
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.formats import join_names

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from kafkalab.engine.telemetry.evidence import ExceptionPrinted, PrintedException
 from kafkalab.engine.telemetry.runs import Run
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 
 
@@ -17,6 +20,11 @@ def can_start(run: Run) -> bool:
     return not run.is_running and run.origin in ("run", "app") and bool(run.command or (run.container and run.can_restart))
 
 
+def has_commands(cluster: ClusterModel, has_saved_commands: bool) -> bool:
+    """Whether the cluster has a program that the app can start or stop."""
+    return has_saved_commands or any(can_stop(run) or can_start(run) for run in cluster.runs.by_id.values())
+
+
 def has_crashed(application: Application) -> bool:
     """Whether an application has failed by itself, and can be started again."""
     commands = [run for run in application.tracked_runs if run.origin != "log"]
@@ -24,6 +32,22 @@ def has_crashed(application: Application) -> bool:
     if latest is None or application.is_running:
         return False
     return can_start(latest) and latest.state == "exited" and latest.exit_status != 0
+
+
+def last_exception(cluster: ClusterModel, run: Run) -> PrintedException | None:
+    """Return the latest exception that a program has printed since it was last started."""
+    output = cluster.runs.outputs.get(run.id)
+    printed = (event for event in reversed(output.events if output else ()) if isinstance(event, ExceptionPrinted))
+    return next((event.exception for event in printed if event.at_ms >= run.started_ms), None)
+
+
+def crash_cause(cluster: ClusterModel, application: Application) -> str:
+    """Return the type and the place of a crashed application's exception, such as ``KeyError at billing.py:42``."""
+    run = application.run
+    exception = last_exception(cluster, run) if run is not None and has_crashed(application) else None
+    if exception is None or exception.location is None:
+        return "" if exception is None else exception.short_type
+    return tr("{exception} at {place}").format(exception=exception.short_type, place=exception.location)
 
 
 def instances_of(runs: Iterable[Run]) -> frozenset[str]:

@@ -39,7 +39,7 @@ def ask_to_leave(context: WindowContext, leave: Callable[[], object], programs: 
         if any(run.container and run.is_running for run in runs) and not is_other_lab:
             details.append(tr("The containers that KafkaLab has started are stopped."))
         if any(saved.run_id and not saved.is_log for saved in context.services.launcher.saved):
-            details.append(tr("The programs that you started with Run… are stopped."))
+            details.append(tr("The programs that KafkaLab has started are stopped."))
     if not texts:
         leave()
         return

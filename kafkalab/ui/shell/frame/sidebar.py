@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QModelIndex, QPoint, Signal
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QTreeView, QWidget
 
 from kafkalab.ui.itemmodels.roles import ExpandedRole, LinkRole
@@ -85,6 +85,11 @@ class Sidebar(QWidget):
     def tree(self) -> QTreeView:
         """The tree that contains the current row."""
         return self._tree
+
+    def offer(self, place: Link, action: QAction) -> None:
+        """Show an action as a link in a section's heading."""
+        self._middle.heading_actions[place] = action
+        action.changed.connect(self._middle.viewport().update)
 
     def tree_of(self, index: QModelIndex) -> SectionTree:
         """Return the tree that contains a row."""

@@ -7,7 +7,7 @@ from itertools import accumulate
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QItemSelectionModel, QModelIndex, QPoint, QRect, QRectF, QSignalBlocker, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QFocusEvent, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPolygon
+from PySide6.QtGui import QAction, QColor, QFocusEvent, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPolygon
 from PySide6.QtWidgets import QAbstractItemView, QStyle, QStyleOptionViewItem, QTreeView, QWidget
 
 from kafkalab.ui.itemmodels.roles import BriefRemarkRole, ColourRole, GlyphRole, Index, LinkRole, NameRole, RemarkRole, ToneRole
@@ -23,6 +23,7 @@ from kafkalab.ui.theme.painter import Painter, TextDelegate
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import FONT_SECONDARY_PX, RADIUS_FIELD, topic_colour
+from kafkalab.ui.widgets.actions import SHORT_TITLE
 from kafkalab.ui.widgets.delegates import EDGE, GLYPH_WIDTH, SQUARE
 
 ROW_HEIGHT: Final = 24
@@ -32,6 +33,7 @@ ARROW: Final = 3
 GAP: Final = 8
 MARK_WIDTH: Final = 14
 """Every row keeps this much room for a symbol, so that a mark never shortens a name."""
+COUNT_WIDTH: Final = 36
 SHIFT: Final = 6
 """Extra indentation for sidebar rows, in pixels, on top of the indentation that Qt applies."""
 _LEFT: Final = int(Qt.AlignmentFlag.AlignVCenter)
@@ -59,6 +61,12 @@ def fit_remark(index: Index, mark: str, metrics: QFontMetrics, room: int, label:
     return remark if metrics.horizontalAdvance(remark) <= room else mark
 
 
+def action_rect(action: QAction, row: QRect) -> QRect:
+    """Return where a heading shows its action, to the left of its count."""
+    width = QFontMetrics(ui_font(FONT_SECONDARY_PX)).horizontalAdvance(action.property(SHORT_TITLE))
+    return QRect(row.right() - COUNT_WIDTH - width, row.top(), width, row.height())
+
+
 def _without_gap(row: QRect) -> QRect:
     return row.adjusted(0, row.height() - ROW_HEIGHT, 0, 0)
 
@@ -75,6 +83,8 @@ class SectionTree(QTreeView):
         self.marks: dict[Link | Folder, Mark] = {}
         self.counts: list[Mark] = []
         """The number of findings of each rank."""
+        self.heading_actions: dict[Link, QAction] = {}
+        """The actions that are shown as links in some headings."""
         self.headings: list[QModelIndex] = []
         self.heading_gap = GAP if scrolls else 0
         self.setModel(model)
@@ -120,6 +130,11 @@ class SectionTree(QTreeView):
     def shown_rect(self, index: Index) -> QRect:
         """Return where a row is drawn. For a pinned heading, this is not its place in the list."""
         return _without_gap(self.visualRect(index)).translated(0, 0 if index.parent().isValid() else -self._overshoot(index))
+
+    def action_of(self, index: Index) -> QAction | None:
+        """Return the action that a row offers, if it is available."""
+        action = self.heading_actions.get(index.data(LinkRole)) if index in self.headings else None
+        return action if action is not None and action.isVisible() and action.isEnabled() else None
 
     def _pinned(self) -> list[QModelIndex]:
         return list(filter(self._overshoot, self.headings)) if self.verticalScrollBar().maximum() else []
@@ -174,8 +189,12 @@ class SectionTree(QTreeView):
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         index = self.indexAt(event.position().toPoint())
-        if index in self._pinned():
-            if event.button() == Qt.MouseButton.LeftButton:
+        action = self.action_of(index)
+        is_left = event.button() == Qt.MouseButton.LeftButton
+        if is_left and action is not None and action_rect(action, self.shown_rect(index)).contains(event.position().toPoint()):
+            action.trigger()
+        elif index in self._pinned():
+            if is_left:
                 self.setCurrentIndex(index)
                 self.scrollTo(index, QAbstractItemView.ScrollHint.PositionAtTop)
         elif index.isValid() and index.data(LinkRole) is None:
@@ -296,6 +315,7 @@ class _RowDelegate(TextDelegate):
             painter.setFont(ui_font(FONT_SECONDARY_PX))
             painter.setPen(QColor(theme.tone(state) if state in MARKS else theme.muted))
             painter.drawText(area, _RIGHT, fit_remark(index, glyph, painter.fontMetrics(), room, label))
+            self._draw_action(painter, _without_gap(option.rect), index, area.left() + metrics.horizontalAdvance(name) + GAP)
         painter.setFont(font)
         painter.setPen(QColor(theme.muted if mark is None and tone in (Tone.MUTED, Tone.OFF) else theme.text))
         painter.drawText(area, _LEFT, name)
@@ -305,6 +325,12 @@ class _RowDelegate(TextDelegate):
                 QRectF(_without_gap(option.rect)).adjusted(SHIFT - 1.5, 0.5, -EDGE - 0.5, -0.5), RADIUS_FIELD, RADIUS_FIELD
             )
         painter.restore()
+
+    def _draw_action(self, painter: QPainter, row: QRect, index: Index, name_end: int) -> None:
+        action = self._tree.action_of(index)
+        if action is not None and (place := action_rect(action, row)).left() >= name_end:
+            painter.setPen(QColor(applied_theme().accent))
+            painter.drawText(place, _LEFT | int(Qt.TextFlag.TextDontClip), action.property(SHORT_TITLE))
 
     def _draw_counts(self, painter: QPainter, area: QRect) -> None:
         """Draw as many counts as fit, starting with the worst rank."""

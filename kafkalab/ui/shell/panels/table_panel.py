@@ -29,6 +29,7 @@ class TablePanel(QWidget, Generic[Row]):
     :param kind: the kind of entity that each row represents. Set this to connect the table to the shared selection and context menus.
     :param empty: shown instead of the table when there are no rows.
     :param former_column_count: the number of columns in a release that had more at the end. Its saved columns still apply.
+    :param role: the background, which is ``panel`` in a card.
     """
 
     current_changed = Signal(object)  # emits the current row, or None
@@ -46,12 +47,13 @@ class TablePanel(QWidget, Generic[Row]):
         kind: LinkKind | None = None,
         empty: QWidget | None = None,
         former_column_count: int = 0,
+        role: str = "stage",
     ) -> None:
         super().__init__()
         self._key = key
         self.source = TableModel(columns, key, link, self)
         self.model = SortedTable(self.source, self)
-        self.table = RowTable(self.model, name, edge=DOCK_PADDING)
+        self.table = RowTable(self.model, name, edge=DOCK_PADDING, role=role)
         orders = ((place, column.initial_order.value) for place, column in enumerate(columns) if column.initial_order is not None)
         self.table.sortByColumn(*next(orders, (-1, Qt.SortOrder.AscendingOrder)))
         self.table.setSortingEnabled(True)
@@ -77,7 +79,7 @@ class TablePanel(QWidget, Generic[Row]):
         if empty is not None:
             column.addWidget(empty, 1)
             self.table.hide()
-        set_background(self, "stage")
+        set_background(self, role)
 
     def set_rows(self, rows: Sequence[Row], summary: str = "") -> None:
         """Replace the rows. ``summary``, such as "8 topics · 5.95 GB", appears next to the filter."""
@@ -86,6 +88,11 @@ class TablePanel(QWidget, Generic[Row]):
         if self._empty is not None:
             self.table.setVisible(bool(rows))
             self._empty.setVisible(not rows)
+
+    def show_head(self, is_shown: bool) -> None:
+        """Show or hide the filter field and the row count."""
+        self.filter.setVisible(is_shown)
+        self.count.setVisible(is_shown)
 
     @property
     def current(self) -> Row | None:

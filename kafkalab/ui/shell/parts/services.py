@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from PySide6.QtWidgets import QWidget
 
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from kafkalab.records.record import ListedRecord, RecordSource
     from kafkalab.ui.bridge.programs import Programs
     from kafkalab.ui.bridge.saved_clusters import Switcher
+    from kafkalab.ui.model.core.applications import Application
     from kafkalab.ui.model.core.entities import Group
     from kafkalab.ui.model.diagnoses.notice import NoticeAction
     from kafkalab.ui.model.listings.client_entries import ClientEntry
@@ -73,6 +74,19 @@ class RequestsFocus:
     """Factories for widgets shown above the list on the Requests page."""
 
 
+class CommandButton(NamedTuple):
+    text: str
+    press: Callable[[], object]
+    is_primary: bool = False
+
+
+class CommandPanel(NamedTuple):
+    """What the table of applications shows of a program that KafkaLab can start or stop."""
+
+    command: str = ""
+    buttons: Sequence[CommandButton] = ()
+
+
 class Services:
     """The services available in one window. If an attribute has no default, the feature that provides the service sets it in its
     ``install`` function.
@@ -106,8 +120,14 @@ class Services:
     """Builds the card that explains denials. Returns it, and the function that shows those of one request in it, or all for None."""
     start_application: Callable[[str], None]
     """Starts the commands of the application with this name. A command that the user has not seen is shown first."""
+    start_services: Callable[[Sequence[str]], None]
+    """Starts the applications with these names. If none of the Procfile's services is running, its release command runs first."""
+    command_panel: Callable[[Application], CommandPanel]
+    """Returns an application's command, and the buttons that control it."""
 
     def __init__(self) -> None:
+        self.chosen_applications: Callable[[], Sequence[Application]] = tuple
+        """Returns the applications whose rows are selected, if there are several."""
         self.clusters: Switcher | None = None
         """The saved clusters; None in a window that cannot switch clusters."""
         self.launcher = Launcher()

@@ -9,8 +9,8 @@ import pytest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
+from kafkalab.lab.processes.own_commands import commands_directory
 from kafkalab.ui.bridge.command_links import CommandLinks
-from kafkalab.ui.bridge.own_commands import commands_directory
 from kafkalab.ui.bridge.terminals import NoTerminalError, TerminalSetup
 from kafkalab.ui.features.terminal.links_dialog import LinksDialog
 from kafkalab.ui.main_window import MainWindow

@@ -7,7 +7,9 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
-from kafkalab.analysis.remembered import ArrangedEdge, Arrangement, RememberedApplication, RememberedProject, RememberedRun
+from kafkalab.analysis.remembered import ArrangedEdge, Arrangement, RememberedApplication, RememberedCrash, RememberedProject, RememberedRun
+from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.engine.telemetry.runs import OutputLine, Run
 from kafkalab.lab.data_dir.json_file import UnusableFile
 from kafkalab.lab.data_dir.project_file import (
     APPLICATIONS_MAX,
@@ -77,6 +79,16 @@ def test_services_are_read(tmp_path: Path) -> None:
     )
     content = Path(__file__).with_name("project-with-services.json").read_bytes()
     assert read_back(tmp_path, content) == RememberedProject(applications=(service,))
+
+
+def test_a_procfile_and_its_crashes_are_read(tmp_path: Path) -> None:
+    run = Run(id="7f", name="billing", origin="app", state="exited", started_ms=1000.0, command=("python", "billing.py"), exit_status=1)
+    crash = RememberedCrash(
+        run=run, lines=(OutputLine(1500.0, "KeyError: 'total'"),), exception=PrintedException("KeyError", "'total'", "python")
+    )
+    command = RememberedRun(application="mailer", name="mailer", command=("npm", "start"), directory="/project")
+    project = RememberedProject(runs=(command,), procfile="/project/Procfile", crashes=(crash,))
+    assert read_back(tmp_path, Path(__file__).with_name("project-with-procfile.json").read_bytes()) == project
 
 
 def test_an_oversized_command_is_left_out(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""Finds the directory that holds this installation's ``kafkalab`` command and Kafka's tools. Does not use Qt."""
+"""Finds the directory that holds this installation's ``kafkalab`` command and Kafka's tools."""
 
 from __future__ import annotations
 

@@ -1,0 +1,47 @@
+"""Carries the exception and the last output of a crashed program over to the cluster's next start."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from kafkalab.analysis.remembered import RememberedCrash
+from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.lab.runs.reports import ReportedException, RunReport
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.output import RunOutput
+from kafkalab.ui.model.listings.run_controls import has_crashed, last_exception
+
+LINES_MAX: Final = 200
+CHARACTERS_MAX: Final = 20_000
+
+
+def crashes_of(cluster: ClusterModel) -> Iterator[RememberedCrash]:
+    """Yield the commands that have failed and have not been started again."""
+    for application in cluster.applications.values():
+        run = application.run
+        if run is None or not run.command or not has_crashed(application):
+            continue
+        output = cluster.runs.outputs.get(run.id) or RunOutput()
+        yield RememberedCrash(
+            # Its process ids may belong to other programs by then.
+            run=replace(run, name=application.name, pids=(), can_restart=False),
+            lines=_last_lines(output.lines),
+            exception=last_exception(cluster, run),
+        )
+
+
+def report_of(crash: RememberedCrash) -> RunReport:
+    """Return the report that the program's runner would have sent last."""
+    run = crash.run
+    exceptions = () if crash.exception is None else (ReportedException(run.ended_ms or run.started_ms, crash.exception),)
+    return RunReport(secrets.token_hex(8), 0, run, crash.lines, exceptions, is_last=True)
+
+
+def _last_lines(lines: list[OutputLine]) -> tuple[OutputLine, ...]:
+    kept = lines[-LINES_MAX:]
+    while sum(len(line.text) for line in kept) > CHARACTERS_MAX:
+        del kept[0]
+    return tuple(kept)

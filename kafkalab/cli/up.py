@@ -1,0 +1,82 @@
+"""``kafkalab up``: start a project's own cluster and the services of its Procfile."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from kafkalab.cli.app_start import open_app
+from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_options, takes_cluster_options
+from kafkalab.cli.exec import EXIT_NO_CLUSTER, fail
+from kafkalab.cli.imports import long_lived_imports
+from kafkalab.engine.common.missing_parts import require_window
+
+if TYPE_CHECKING:
+    from kafkalab.lab.options import ClusterOptions
+    from kafkalab.lab.project.procfile import Procfile
+
+
+@takes_cluster_options
+def up(
+    given: Given,
+    names: Annotated[list[str] | None, typer.Argument(metavar="[SERVICE]…", help="Services to start (default: all).")] = None,
+    file: Annotated[Path, typer.Option("--file", "-f", metavar="FILE", help="File to read.")] = Path("Procfile"),
+    is_headless: Annotated[bool, typer.Option("--headless", help="Do not open the app. Print the services' output instead.")] = False,
+    is_fresh: Annotated[bool, typer.Option("--fresh", help="Delete the project's topics, records and offsets first.")] = False,
+) -> None:
+    """Start this directory's own cluster and the services of its Procfile.
+
+    A Procfile has one line for each service, such as "billing: python billing.py". The command named release runs to its end first. The
+    cluster address is passed in KAFKA_BOOTSTRAP_SERVERS. Records and offsets are kept for the next start, outside the project.
+    """
+    from kafkalab.lab.errors import HostError
+    from kafkalab.lab.processes.log_format import log_to_stderr
+    from kafkalab.lab.project.environment import environment_notices
+    from kafkalab.lab.project.procfile import ProjectStart, read_procfile
+    from kafkalab.lab.saved.project_cluster import with_free_port
+
+    log_to_stderr("kafkalab up: %(message)s")
+    if not is_headless:
+        require_window()
+    try:
+        procfile = read_procfile(file)
+        services = procfile.select(names or ())
+        notices = environment_notices(procfile)
+        options = _cluster_options(procfile, given, is_fresh=is_fresh)
+    except HostError as e:
+        fail("up", str(e), EXIT_USAGE)
+    warning = ""
+    if given["port"] is None:
+        options, warning = with_free_port(options)
+    for text in filter(None, (*notices, warning and f"warning: {warning}")):
+        typer.echo(f"kafkalab up: {text}", err=True)
+    if not is_headless:
+        start = ProjectStart(procfile, tuple(service.name for service in services), warning)
+        raise typer.Exit(open_app("up", options, headless_command="up --headless", project=start))
+    with long_lived_imports():
+        from kafkalab.cli.up_headless import HeadlessProject
+    try:
+        status = HeadlessProject(procfile, options).run(services)
+    except HostError as e:
+        fail("up", str(e), EXIT_NO_CLUSTER)
+    raise typer.Exit(status)
+
+
+def _cluster_options(procfile: Procfile, given: Given, *, is_fresh: bool) -> ClusterOptions:
+    """Return the options of the project's cluster, after deleting its data if the user has asked for that."""
+    from kafkalab.lab.saved.library import default_data_dir, project_folder
+    from kafkalab.lab.saved.project_cluster import delete_records
+
+    if is_fresh and given["data_dir"] is not None:
+        fail("up", "--fresh deletes only the directory that KafkaLab has chosen. Remove --data-dir.", EXIT_USAGE)
+    folder = given["data_dir"] or project_folder(procfile.directory, default_data_dir())
+    if is_fresh:
+        # Check the options before anything is deleted.
+        read_options("up", given)
+        try:
+            delete_records(folder)
+        except OSError as e:
+            fail("up", f"{e.filename} cannot be deleted: {e.strerror}.", EXIT_NO_CLUSTER)
+    return read_options("up", {**given, "data_dir": folder})

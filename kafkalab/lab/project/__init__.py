@@ -1,0 +1,1 @@
+"""Projects whose services are listed in a Procfile."""

@@ -1,0 +1,72 @@
+"""Prints the output of several services on one stream, with a name before each line."""
+
+from __future__ import annotations
+
+import itertools
+import threading
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.runner.buffer import OutputBuffer
+from kafkalab.runner.lines import LineSplitter
+from kafkalab.runner.reading import SILENCE_S
+
+BUFFER_BYTES: Final = 4 << 20
+COLORS: Final = (36, 35, 32, 34, 96, 95, 92, 94)
+"""ANSI colors, without the red and yellow of errors and warnings."""
+
+
+class Console:
+    """Prints what is appended to :attr:`buffers`. A slow reader loses lines, and never holds up a service.
+
+    :param write: prints some whole lines.
+    """
+
+    def __init__(self, names: Sequence[str], write: Callable[[str], None], *, has_colors: bool) -> None:
+        self._write = write
+        self._has_work = threading.Event()
+        self.buffers: Final = {name: OutputBuffer(BUFFER_BYTES, self._has_work.set) for name in names}
+        self._splitters = {name: LineSplitter("stdout") for name in names}
+        width = max(map(len, names))
+        self._prefixes = {name: f"{name:{width}} |" for name in names}
+        if has_colors:
+            for name, color in zip(names, itertools.cycle(COLORS)):
+                self._prefixes[name] = f"\x1b[{color}m{self._prefixes[name]}\x1b[0m"
+        self._lock = threading.Lock()
+        self._is_closing = False
+        self._thread = threading.Thread(target=self._print_all, name="kafkalab-console", daemon=True)
+        self._thread.start()
+
+    def say(self, name: str, text: str) -> None:
+        """Print a notice about a service, after everything that it has printed."""
+        with self._lock:
+            self._print(name, is_silent=True)
+            self._write(f"{self._prefixes[name]} [{text}]\n")
+
+    def close(self) -> None:
+        self._is_closing = True
+        self._has_work.set()
+        self._thread.join()
+
+    def _print_all(self) -> None:
+        is_last = False
+        while not is_last:
+            is_silent = not self._has_work.wait(SILENCE_S)
+            self._has_work.clear()
+            is_last = self._is_closing
+            with self._lock:
+                for name in self.buffers:
+                    self._print(name, is_silent=is_silent or is_last)
+
+    def _print(self, name: str, *, is_silent: bool) -> None:
+        lines = self._splitters[name].split(self.buffers[name].take())
+        if is_silent:
+            lines += self._splitters[name].flush()
+        if lines:
+            self._write("".join(self._formatted(name, line) for line in lines))
+
+    def _formatted(self, name: str, line: OutputLine) -> str:
+        prefix = self._prefixes[name]
+        omission = f"{prefix} [{line.omitted_bytes:,} bytes were left out]\n" if line.omitted_bytes else ""
+        return f"{omission}{prefix} {line.text}\n"

@@ -1,0 +1,34 @@
+"""Reads what a command needs from the user's shell profile and the project's files. This blocks, so it runs in the background."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from kafkalab.lab.project.procfile import Procfile, read_procfile
+from kafkalab.ui.bridge.launcher import SavedRun
+
+
+class Prepared(NamedTuple):
+    inherited: Mapping[str, str]
+    templates: Mapping[str, str]
+    procfile: Procfile | None = None
+    """The Procfile as it is now, if the command is one of its services."""
+
+
+def prepare(saved: SavedRun, procfile: Procfile | None) -> Prepared:
+    """Return the environment for a command's next start.
+
+    :raises ProcfileError: if the Procfile or its ``.env`` has become invalid.
+    """
+    from kafkalab.lab.processes.virtual_environment import in_project
+    from kafkalab.lab.project.environment import service_environment
+    from kafkalab.ui.bridge.user_environment import user_environment
+
+    if saved.is_log:
+        return Prepared({}, {})
+    if saved.service is None or procfile is None:
+        return Prepared(in_project(user_environment(), saved.spec.directory), {})
+    current = read_procfile(procfile.path)
+    inherited, templates = service_environment(current, saved.service.name, user_environment())
+    return Prepared(inherited, templates, current)

@@ -1,0 +1,184 @@
+"""Tests that open a project with a Procfile in the app, and use the table of applications."""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QItemSelectionModel, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QMessageBox
+
+from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.project.procfile import ProjectStart, read_procfile
+from kafkalab.ui.features.clients.control_panel import ControlPanel
+from kafkalab.ui.features.clients.row_buttons import RowButtons
+from kafkalab.ui.features.runs.procfile_actions import open_project, save_procfile
+from kafkalab.ui.features.runs.run_dialog import RunDialog
+from kafkalab.ui.model.listings.run_controls import crash_cause
+from tests.support.window.whole_program import use_program
+
+pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
+
+SERVICE = """
+import os, sys, time
+
+name = sys.argv[1]
+assert name == "release" or os.path.exists("release.ran")
+print("this is", *sys.argv[1:])
+if os.path.exists(name + ".broken"):
+    raise KeyError(name)
+open(name + ".ran", "w").close()
+while name != "release":
+    time.sleep(0.1)
+"""
+SERVICES = ("billing", "mailer", "shipping")
+
+
+@pytest.fixture
+def shop(tmp_path, monkeypatch, qapp):
+    monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=os.pathsep)
+    monkeypatch.setenv("VIRTUAL_ENV", sys.prefix)
+    monkeypatch.setattr("kafkalab.lab.saved.library.DEFAULT_PORT", 0)
+    directory = tmp_path / "shop"
+    directory.mkdir()
+    (directory / "service.py").write_text(SERVICE, encoding="utf-8")
+    lines = [f"{name}: python service.py {name}\n" for name in ("release", *SERVICES)]
+    (directory / "Procfile").write_text("".join(lines), encoding="utf-8")
+    return directory
+
+
+def use(shop, script, names=None, *, opens_project=True):
+    options = ClusterOptions(brokers=1, controllers=1, combined=True, port=0, data_dir=shop.parent / "cluster")
+    use_program(options, shop.parent, script, project=ProjectStart(read_procfile(shop), names) if opens_project else None)
+
+
+def running(user):
+    applications = user.session.cluster.applications
+    return {name for name, application in applications.items() if application.run is not None and application.run.is_running}
+
+
+def printed(user):
+    return [line.text for output in user.session.cluster.runs.outputs.values() for line in output.lines]
+
+
+def cause(user, name):
+    cluster = user.session.cluster
+    return name in cluster.applications and crash_cause(cluster, cluster.applications[name])
+
+
+def table_of(user):
+    return user.session.window.findChild(ControlPanel).panel.table
+
+
+def row_of(user, name):
+    return [row.application.name for row in table_of(user).shown_rows()].index(name)
+
+
+def click(user, name, text):
+    table = table_of(user)
+    column = next(index for index in range(table.model().columnCount()) if isinstance(table.itemDelegateForColumn(index), RowButtons))
+
+    def place():
+        row = row_of(user, name)
+        places = table.itemDelegateForColumn(column).places(table.visualRect(table.model().index(row, column)), row)
+        return next((rectangle for button, rectangle in places if button.text == text), None)
+
+    yield place
+    QTest.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=place().center())
+
+
+def test_a_crashed_service_is_fixed_and_started_alone(shop):
+    (shop / "billing.broken").touch()
+
+    def crash(user):
+        yield lambda: running(user) == {"mailer", "shipping"}
+        yield lambda: cause(user, "billing") == "KeyError at service.py:8"
+
+    def fix(user):
+        yield lambda: cause(user, "billing") == "KeyError at service.py:8"
+        assert "this is billing" in printed(user)
+        assert running(user) == set()
+        yield from click(user, "billing", "Start")
+        yield lambda: printed(user).count("this is billing") == 2
+        (shop / "billing.broken").unlink()
+        yield from click(user, "billing", "Start")
+        yield (shop / "billing.ran").exists
+        (shop / "Procfile").write_text("billing: python service.py billing again\n", encoding="utf-8")
+        yield from click(user, "billing", "Restart")
+        yield lambda: "this is billing again" in printed(user)
+        assert not cause(user, "billing")
+
+    use(shop, crash, SERVICES)
+    use(shop, fix, opens_project=False)
+
+
+def test_the_buttons_act_on_the_selected_rows(shop):
+    def script(user):
+        yield lambda: running(user) == set(SERVICES)
+        table = table_of(user)
+        yield lambda: len(table.shown_rows()) == 4
+        for name in ("billing", "mailer"):
+            flags = QItemSelectionModel.SelectionFlag.Select | QItemSelectionModel.SelectionFlag.Rows
+            table.selectionModel().select(table.model().index(row_of(user, name), 0), flags)
+        user.trigger("runs.stop_all")
+        yield lambda: running(user) == {"shipping"}
+        assert len(table.selectionModel().selectedRows()) == 2
+        yield lambda: not user.why_not("runs.start_all")
+        user.trigger("runs.start_all")
+        yield lambda: running(user) == set(SERVICES)
+        assert printed(user).count("this is release") == 1
+        table.clearSelection()
+        user.trigger("runs.stop_all")
+        yield lambda: not running(user)
+
+    use(shop, script, SERVICES)
+
+
+def test_a_failed_release_starts_no_service(shop):
+    (shop / "release.broken").touch()
+
+    def script(user):
+        yield lambda: cause(user, "release")
+        yield lambda: not user.why_not("runs.start_all")
+        assert [run.name for run in user.session.cluster.runs.by_id.values()] == ["release"]
+
+    use(shop, script, SERVICES)
+
+
+def test_an_opened_project_waits_for_start_all(shop):
+    def script(user):
+        yield lambda: not user.why_not("runs.run")
+        first = user.session
+        open_project(first.window.context, shop)
+        yield lambda: user.session is not first and not user.why_not("runs.start_all")
+        assert set(user.session.cluster.applications) == {"release", *SERVICES}
+        assert not user.session.cluster.runs.by_id
+        user.trigger("runs.start_all")
+        yield lambda: running(user) == set(SERVICES)
+
+    use(shop, script, opens_project=False)
+
+
+def test_a_named_command_is_saved_as_a_procfile_after_asking(shop):
+    path = shop / "Procfile"
+    before = path.read_bytes()
+    (shop / "release.ran").touch()
+
+    def script(user):
+        yield lambda: not user.why_not("runs.run")
+        user.trigger("runs.run")
+        dialog = user.dialog(RunDialog)
+        dialog.name.setText("invoices")
+        dialog.command.setPlainText("python service.py billing")
+        dialog.directory.edit.setText(str(shop))
+        dialog.submit()
+        yield lambda: running(user) == {"invoices"} and not user.why_not("runs.save_procfile")
+        save_procfile(user.session.window.context, shop)
+        assert path.read_bytes() == before
+        next(button for button in user.dialog(QMessageBox).buttons() if button.text() == "Replace").click()
+        assert path.read_text(encoding="utf-8") == "invoices: python service.py billing\n"
+
+    use(shop, script, opens_project=False)

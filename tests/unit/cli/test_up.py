@@ -1,0 +1,181 @@
+"""Tests that run ``kafkalab up --headless`` with real services."""
+
+from __future__ import annotations
+
+import os
+import re
+import signal
+import socket
+import subprocess
+import sys
+from pathlib import Path
+
+import psutil
+import pytest
+
+from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.saved.project_cluster import with_free_port
+from tests.support.processes import has_ended
+from tests.support.waiting import WAIT_S, wait_for
+
+pytestmark = pytest.mark.integration
+
+# Keep the clusters out of the developer's own data directory, on every platform.
+MAIN = """
+import os, platformdirs, runpy
+platformdirs.user_data_dir = lambda *_, **__: os.environ["TEST_DATA_HOME"]
+runpy.run_module("kafkalab", run_name="__main__")
+"""
+SMALL = ("--brokers", "1", "--controllers", "1", "--combined", "--port", "0")
+TOPICS = "python -m kafkalab topics --bootstrap-server $KAFKA_BOOTSTRAP_SERVERS"
+IDLE = """
+import os, signal, socket, sys, time
+
+def leave(*_):
+    host, port = os.environ["KAFKA_BOOTSTRAP_SERVERS"].rsplit(":", 1)
+    socket.create_connection((host, int(port))).close()
+    print("the cluster is still there")
+    sys.exit()
+
+signal.signal(signal.SIGTERM, leave)
+open("idle", "w").close()
+for _ in range(1200):
+    time.sleep(0.1)
+"""
+
+
+class Project:
+    def __init__(self, root):
+        self.directory = root / "my shop"
+        self.directory.mkdir()
+        path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
+        self._environment = {**os.environ, "TEST_DATA_HOME": str(root / "data"), "PATH": path}
+
+    def write(self, name, text):
+        (self.directory / name).write_text(text, encoding="utf-8")
+
+    def start(self, *arguments):
+        command = [sys.executable, "-c", MAIN, "up", "--headless", *SMALL, *arguments]
+        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        return psutil.Popen(command, cwd=self.directory, env=self._environment, text=True, **streams)
+
+    def up(self, *arguments):
+        with self.start(*arguments) as process:
+            stdout, stderr = process.communicate(timeout=4 * WAIT_S)
+        return subprocess.CompletedProcess(arguments, process.returncode, stdout, stderr)
+
+
+@pytest.fixture
+def project(tmp_path):
+    return Project(tmp_path)
+
+
+def printed(output, name):
+    """Return a service's lines, without KafkaLab's notices."""
+    pairs = (line.split(" | ", 1) for line in output.splitlines())
+    return [text.rstrip() for prefix, text in pairs if prefix.strip() == name and not text.startswith("[")]
+
+
+def applications(result):
+    """Return the names in the summary."""
+    return sorted(re.findall(r"^(\S+)  \(", result.stderr, re.MULTILINE))
+
+
+def test_an_invalid_file_starts_nothing(project):
+    project.write("Procfile", "web: echo > started\nweb: echo again\n")
+    result = project.up()
+    assert result.returncode == 2
+    assert "line 2" in result.stderr
+    assert [path.name for path in project.directory.parent.rglob("*")] == ["my shop", "Procfile"]
+
+
+def test_a_taken_port_is_left_with_a_warning():
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        port = other.getsockname()[1]
+        options, warning = with_free_port(ClusterOptions(brokers=1, port=port))
+    assert options.port != port
+    assert f"Port {port} is in use" in warning
+
+
+def test_services_get_their_environment(project):
+    project.write("show.py", "import os, sys; print(*sys.argv[1:], os.environ.get('EXTRA'), sep='|')")
+    project.write(".env", "GREETING=good day\nKAFKA_BOOTSTRAP_SERVERS=production:9092\n")
+    lines = ["first: python show.py $PORT \"$GREETING\" '$5 & up'", "second: EXTRA=$PORT python show.py $KAFKA_BOOTSTRAP_SERVERS"]
+    project.write("Procfile", "\n".join(lines))
+    result = project.up()
+    address = result.stderr.partition("ready at ")[2].split()[0]
+    assert printed(result.stdout, "first") == ["5000|good day|$5 & up|None"]
+    assert printed(result.stdout, "second") == [f"{address}|5100"]
+    assert "KAFKA_BOOTSTRAP_SERVERS in .env is replaced" in result.stderr
+    assert result.returncode == 0
+
+
+def test_a_crash_does_not_stop_the_others(project):
+    project.write("crash.py", "raise KeyError")
+    project.write("steady.py", "import os, time\nwhile not os.path.exists('go'):\n    time.sleep(0.05)\nprint('done')")
+    project.write("Procfile", "billing: python crash.py\nshipping: python steady.py\n")
+    with project.start() as process:
+        next(line for line in process.stdout if line.startswith("billing  | [exited"))
+        project.write("go", "")
+        rest = process.stdout.read()
+        assert process.stderr.read().splitlines()[-1] == "kafkalab up: failed: billing"
+    assert printed(rest, "shipping") == ["done"]
+    assert process.returncode == 1
+
+
+def test_a_failed_release_starts_no_service(project):
+    project.write("Procfile", "web: echo started\nrelease: exit 3\n")
+    result = project.up()
+    assert "web " not in result.stdout
+    assert result.returncode == 1
+
+
+def test_topics_are_kept_outside_the_project_until_a_fresh_start(project):
+    project.write("Procfile", f"release: {TOPICS} --create --topic orders\nlist: {TOPICS} --list\nother: exit 1")
+    project.write("Procfile.list", f"list: {TOPICS} --list")
+    assert printed(project.up("list").stdout, "list") == ["orders"]
+    assert printed(project.up("-f", "Procfile.list").stdout, "list") == ["orders"]
+    assert "orders" not in printed(project.up("-f", "Procfile.list", "--fresh").stdout, "list")
+    assert sorted(path.name for path in project.directory.iterdir()) == ["Procfile", "Procfile.list"]
+
+
+def test_two_services_of_one_program_have_their_own_names(project):
+    project.write(
+        "send.py",
+        "import os, confluent_kafka\n"
+        "producer = confluent_kafka.Producer({'bootstrap.servers': os.environ['KAFKA_BOOTSTRAP_SERVERS']})\n"
+        "producer.produce('orders', 'one')\n"
+        "producer.flush()\n",
+    )
+    project.write("Procfile", "web: python send.py\nmobile: python send.py\n")
+    assert applications(project.up()) == ["mobile", "web"]
+
+
+def test_tools_have_the_name_of_their_command(project):
+    producer = "python -m kafkalab console-producer --bootstrap-server $KAFKA_BOOTSTRAP_SERVERS --topic orders"
+    project.write("Procfile", f"release: {TOPICS} --create --topic orders\nseed_orders: echo one| {producer}\n")
+    assert applications(project.up()) == ["release", "seed_orders"]
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows sends Ctrl+C only to a whole console")
+def test_an_interrupt_stops_the_services_before_the_cluster(project):
+    project.write("idle.py", IDLE)
+    project.write("Procfile", "web: python idle.py && echo never\n")
+    with project.start() as process:
+        wait_for((project.directory / "idle").exists, "the service")
+        children = process.children(recursive=True)
+        process.send_signal(signal.SIGINT)
+        stdout, _ = process.communicate(timeout=WAIT_S)
+    assert "the cluster is still there" in printed(stdout, "web")
+    assert process.returncode == 0
+    wait_for(lambda: all(has_ended(child.pid) for child in children), "the end of all processes")
+
+
+def test_a_killed_up_leaves_no_process(project):
+    project.write("idle.py", IDLE)
+    project.write("Procfile", "web: python idle.py && echo never\n")
+    with project.start() as process:
+        wait_for((project.directory / "idle").exists, "the service")
+        children = process.children(recursive=True)
+        process.kill()
+    wait_for(lambda: all(has_ended(child.pid) for child in children), "the end of all processes")
