@@ -41,6 +41,7 @@ from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.exercises.exercise import find_exercise
 from kafkalab.lab.new_topics import NewTopic
 from kafkalab.lab.options import ClusterOptions
+from kafkalab.lab.project.procfile import ProjectStart, read_procfile
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
@@ -52,6 +53,7 @@ from kafkalab.ui.features.sharing.dialog import WebPageDialog
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import CONNECT, Link
+from kafkalab.ui.model.listings.run_controls import has_crashed
 from kafkalab.ui.model.ranking.entry import FINDINGS
 from kafkalab.ui.model.state.group_statuses import problem_sign
 from kafkalab.ui.shell.parts.stage import CLIENTS, CLUSTER, GROUP, TOPIC
@@ -75,6 +77,7 @@ WIDTH_PX, HEIGHT_PX = 1366, 768
 SESSIONS: Final = {"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"}
 SESSIONS_OF_STREAMS: Final = dict.fromkeys(("group.streams.min.session.timeout.ms", "group.streams.session.timeout.ms"), "12000")
 CLUSTER_OPTIONS: Final = ClusterOptions(host="localhost", port=9092, identify_processes=False, config=SESSIONS | SESSIONS_OF_STREAMS)
+SERVICES: Final = ("checkout", "billing", "warehouse", "mailer")
 HISTORY_S: Final = 12.0
 """How long traffic must run before the rates and charts have enough data."""
 SETTLE_S: Final = 2.5
@@ -401,6 +404,22 @@ def show_exception(folder: Path, user: User) -> Steps:
         yield from take(window, folder / "exception.png", settle_s=2 * SETTLE_S)
 
 
+def write_procfile(directory: Path) -> ProjectStart:
+    """Create a project whose billing service crashes."""
+    directory.mkdir()
+    shutil.copy(Path(__file__).with_name("example_services.py"), directory / "manage.py")
+    lines = [f"{name}: python manage.py {name}\n" for name in SERVICES]
+    (directory / "Procfile").write_text("".join(lines), encoding="utf-8")
+    return ProjectStart(read_procfile(directory), SERVICES)
+
+
+def show_services(folder: Path, user: User) -> Steps:
+    applications = user.session.cluster.applications
+    prepare_window(user)
+    yield lambda: "billing" in applications and has_crashed(applications["billing"])
+    yield from take(user.session.window, folder / "services.png", settle_s=SETTLE_S)
+
+
 def show_lesson(folder: Path, user: User) -> Steps:
     """Show the first step of the lesson about failover."""
     prepare_window(user)
@@ -576,13 +595,14 @@ def show_attached(folder: Path, user: User) -> Steps:
 
 
 def main() -> None:
-    os.environ.update(QT_QPA_PLATFORM="offscreen", LANGUAGE="en")
+    os.environ.update(QT_QPA_PLATFORM="offscreen", LANGUAGE="en", VIRTUAL_ENV=sys.prefix)
     parts = {
         "pages": show_pages,
         "tutorial": show_tutorial,
         "film": film_playground,
         "project": show_project,
         "exception": show_exception,
+        "services": show_services,
         "lesson": show_lesson,
         "exercise": show_exercise,
         "web-page": export_failover,
@@ -604,6 +624,7 @@ def main() -> None:
             # The start page would otherwise list any other labs that are running on this machine.
             os.environ[DIRECTORY_VARIABLE] = str(Path(home, "labs"))
             cluster: ClusterOptions | Attachment = CLUSTER_OPTIONS
+            project = None
             if name == "connect":
                 # Only their process shows that a worker's clients belong together.
                 cluster = replace(CLUSTER_OPTIONS, identify_processes=True)
@@ -617,6 +638,10 @@ def main() -> None:
             elif name == "exception":
                 topics = tuple(NewTopic(topic, 3) for topic in ("commands", "replies"))
                 cluster = replace(CLUSTER_OPTIONS, topics=topics, identify_processes=True)
+            elif name == "services":
+                topics = tuple(NewTopic(topic, 3) for topic in SHOP_TOPICS)
+                cluster = replace(CLUSTER_OPTIONS, topics=topics, identify_processes=True)
+                project = write_procfile(Path(home, "shop"))
             elif name == "exercise":
                 # The picture shows only the check's own cluster.
                 cluster = replace(CLUSTER_OPTIONS, port=0)
@@ -626,7 +651,7 @@ def main() -> None:
                 cluster = Attachment(lab.bootstrap_servers.split(",")[0], is_read_only=True)
             taken = Path(home, "pictures")
             taken.mkdir()
-            use_program(cluster, Path(home), partial(parts[name], taken))
+            use_program(cluster, Path(home), partial(parts[name], taken), project=project)
             for path in taken.iterdir():
                 store(path, given.folder)
 
