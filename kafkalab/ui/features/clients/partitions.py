@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.analysis.offset_lag import offset_lag
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.frameworks import is_streams_topic
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Group, GroupPartition
@@ -16,6 +17,10 @@ from kafkalab.ui.theme.formats import UNKNOWN
 
 if TYPE_CHECKING:
     from kafkalab.client.resets import OffsetChange
+
+LAGGING_RECORDS_MIN: Final = 10
+LAGGING_MS_MIN: Final = 10_000
+"""A lag that is both smaller and younger than these comes and goes between commits, so it does not move its row."""
 
 
 class ReadRow(NamedTuple):
@@ -38,6 +43,11 @@ class ReadRow(NamedTuple):
     def offset_lag(self) -> int:
         return -1 if self.place is None or self.place.committed < 0 else self.place.lag
 
+    @property
+    def is_lagging(self) -> bool:
+        has_waited = self.place is not None and self.place.lag_ms >= LAGGING_MS_MIN
+        return self.amount >= (1 if has_waited else LAGGING_RECORDS_MIN)
+
 
 class WriteRow(NamedTuple):
     """The number of records written to one partition."""
@@ -51,7 +61,7 @@ class WriteRow(NamedTuple):
 def read_rows(cluster: ClusterModel, application: Application | None, group: Group | None) -> list[ReadRow]:
     """List the partitions of an application and of ``group``, those of the group first."""
     if application is None or application.summary is None or application.status is None or not application.summary.reads:
-        return [] if group is None else list(_rows_of_group(cluster, group))
+        return [] if group is None else sorted(_rows_of_group(cluster, group), key=_read_order)
     rows = []
     for reads in application.summary.reads:
         reading_group = cluster.groups.get(reads.group)
@@ -79,7 +89,14 @@ def read_rows(cluster: ClusterModel, application: Application | None, group: Gro
         rows += [row._replace(amount=-1) for row in _rows_of_group(cluster, group) if row.partition not in listed]
     counts = Counter(row.partition for row in rows)
     rows = [row._replace(names_group=counts[row.partition] > 1) for row in rows]
-    return sorted(rows, key=lambda row: (group is not None and row.group != group.group_id, row.partition, row.group))
+    return sorted(rows, key=lambda row: (group is not None and row.group != group.group_id, _read_order(row)))
+
+
+def _read_order(row: ReadRow) -> tuple[int, bool, TopicPartition, str]:
+    """Put lagging partitions first, and then the user's topics before those of Kafka Streams."""
+    # Rows with similar lags would keep overtaking each other, so only the order of magnitude counts.
+    digits = len(str(row.amount)) if row.is_lagging else 0
+    return -digits, is_streams_topic(row.partition.topic), row.partition, row.group
 
 
 def preview_row(group_id: str, change: OffsetChange) -> ReadRow:
@@ -91,15 +108,17 @@ def preview_row(group_id: str, change: OffsetChange) -> ReadRow:
 
 
 def write_rows(cluster: ClusterModel, application: Application | None) -> list[WriteRow]:
-    """List how an application's records are distributed over the partitions of each topic."""
+    """List how an application's records are distributed over the partitions of each topic, the user's topics first."""
+    if application is None or application.summary is None:
+        return []
     rows = []
-    for writes in () if application is None or application.summary is None else application.summary.writes:
+    for writes in application.summary.writes:
         total = sum(writes.by_partition)
         for number, records in enumerate(writes.by_partition):
             if total and (partition := cluster.partition(writes.topic, number)) is not None:
                 leader = UNKNOWN if partition.leader < 0 else cluster.node_name(partition.leader)
                 rows.append(WriteRow(partition.topic_partition, leader, records, records / total))
-    return sorted(rows)
+    return sorted(rows, key=lambda row: (is_streams_topic(row.partition.topic), row.partition))
 
 
 def _owners(group: Group | None) -> dict[tuple[str, int], str]:
@@ -110,7 +129,7 @@ def _owners(group: Group | None) -> dict[tuple[str, int], str]:
 
 def _rows_of_group(cluster: ClusterModel, group: Group) -> Iterator[ReadRow]:
     owners = _owners(group)
-    for tp, place in sorted(group.partitions.items()):
+    for tp, place in group.partitions.items():
         if (partition := cluster.partition(*tp)) is not None:
             committed, end = sampled_position(place, partition)
             fetched = cluster.ledger.fetched(group.group_id, *tp)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QHelpEvent, QMouseEvent, QPainter, QPainterPath, QPaintEvent, QPolygonF
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.engine.telemetry.frameworks import is_streams_topic
 from kafkalab.ui.features.clients.commands import command_words
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
@@ -81,12 +82,13 @@ def _peers(text: str, applications: Iterable[Application]) -> str:
 
 
 def application_route(cluster: ClusterModel, application: Application, status: ShownStatus) -> Route:
-    """Describe an application's topics. The topics with the highest lag, and those with the most records written, come first."""
+    """Describe an application's topics, the most important first."""
     others = [other for other in cluster.applications.values() if other is not application]
     tone = status.sign.tone if status.sign.is_problem else Tone.ACCENT
     lags = {topic: application_lag(cluster, application, topic) for topic in application.reads}
     reads = []
-    for topic in _most_first({topic: lag.records if lag and status.sign.is_problem else 0 for topic, lag in lags.items()}):
+    problem_lags = {topic: lag.records if lag and status.sign.is_problem else 0 for topic, lag in lags.items()}
+    for topic in _read_order(problem_lags):
         writers, lag = [other for other in others if topic in other.writes], lags[topic]
         rate = sum(writer.writes[topic].rate for writer in (*writers, application) if topic in writer.writes)
         detail = _joined(_peers(tr("from {names}"), writers), rate_words(rate))
@@ -94,7 +96,8 @@ def application_route(cluster: ClusterModel, application: Application, status: S
     summary, writes = application.summary, []
     counts = {} if summary is None else {entry.topic: entry for entry in summary.writes}
     producers = [] if summary is None else [producer for instance in summary.instances for producer in instance.producers]
-    for topic in _most_first({topic: counts[topic].records if topic in counts else 0 for topic in application.writes}):
+    written = {topic: counts[topic].records if topic in counts else 0 for topic in application.writes}
+    for topic in _write_order(written):
         entry, rate = counts.get(topic), application.writes[topic].rate
         acks = next((producer.acks for producer in reversed(producers) if topic in producer.topics), None)
         done = tr("{count} acknowledged").format(count=format_count(entry.acknowledged)) if entry and entry.acknowledged else ""
@@ -111,16 +114,23 @@ def application_route(cluster: ClusterModel, application: Application, status: S
 def group_route(group: Group) -> Route:
     """Describe the topics of a group whose application is unknown."""
     reads = []
-    for topic in sorted({tp.topic for tp in group.partitions}):
+    for topic in _read_order({tp.topic: 0 for tp in group.partitions}):
         places = [place for place in group.partitions.values() if place.topic == topic]
         lag = offset_lag_of(places)
         reads.append(Stop(topic, trn("{n} partition", "{n} partitions", len(places)), lag.words if lag and lag.records else ""))
     return Route(Stop(group.group_id, _joined(group.sign.text, trn("{n} member", "{n} members", len(group.members)))), reads)
 
 
-def _most_first(counts: dict[str, int]) -> list[str]:
-    """Sort topics by name if all of them fit, so that they keep their places. Otherwise, put the highest counts first."""
-    return sorted(counts, key=lambda topic: (-counts[topic] if len(counts) > ROWS_MAX else 0, topic))
+def _read_order(lags: Mapping[str, int]) -> list[str]:
+    """Put the user's topics before those of Kafka Streams. The lag counts only if some topics do not fit, so that few keep their places."""
+    is_crowded = len(lags) > ROWS_MAX
+    return sorted(lags, key=lambda topic: (-lags[topic] if is_crowded else 0, is_streams_topic(topic), topic))
+
+
+def _write_order(records: Mapping[str, int]) -> list[str]:
+    """Put the user's topics before those of Kafka Streams. If some topics do not fit, the busiest of each kind come first."""
+    is_crowded = len(records) > ROWS_MAX
+    return sorted(records, key=lambda topic: (is_streams_topic(topic), -records[topic] if is_crowded else 0, topic))
 
 
 class PathPicture(QWidget):
