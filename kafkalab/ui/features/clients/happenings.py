@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.output.messages import message_of
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary
 from kafkalab.engine.telemetry.findings import Finding
@@ -30,6 +31,7 @@ from kafkalab.ui.theme.formats import format_count
 EVENTS_MAX: Final = 100
 PRINTED_MAX: Final = 30
 CHARACTERS_MAX: Final = 300
+DETAIL_CHARACTERS_MAX: Final = 600
 SAME_EXIT_MS: Final = 10_000
 
 
@@ -58,7 +60,7 @@ def happenings(cluster: ClusterModel, application: Application | None, group: Gr
 def with_output(events: Sequence[TimelineRow], cluster: ClusterModel, application: Application, problem: Entry | None) -> list[TimelineRow]:
     """Add the latest printed lines to the events, with each exception and its direct repeats as one row."""
     rows = [row for row in output_rows(cluster, application) if row.source != "mark" and not row.is_exception and row.text.strip()]
-    lines = [_row(row.at_ms, "", row.text[:CHARACTERS_MAX].expandtabs(4), is_printed=True) for row in rows[-PRINTED_MAX:]]
+    lines = [_printed_line(row.at_ms, row.text) for row in rows[-PRINTED_MAX:]]
     repeats: list[list[ExceptionPrinted]] = []
     for event in printed_exceptions(cluster, application):
         before = repeats[-1][-1] if repeats else None
@@ -72,6 +74,13 @@ def with_output(events: Sequence[TimelineRow], cluster: ClusterModel, applicatio
         # What the program has printed stands out from what the brokers saw.
         events = [replace(event, tone=Tone.MUTED) if event.tone is Tone.TEXT else event for event in events]
     return sorted([*lines, *exceptions, *events], key=lambda row: row.at_ms)
+
+
+def _printed_line(at_ms: float, text: str) -> TimelineRow:
+    """Show a line's message. The whole line is the row's detail."""
+    message = message_of(text)
+    detail = "" if message == text else text[:DETAIL_CHARACTERS_MAX]
+    return _row(at_ms, "", message[:CHARACTERS_MAX].expandtabs(4), detail=detail, is_printed=True)
 
 
 def _folded(repeats: Sequence[ExceptionPrinted], problem: Entry | None) -> TimelineRow:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from math import inf
+from typing import Final
 
 from PySide6.QtCore import QModelIndex, QRectF, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QMenu
 
-from kafkalab.ui.itemmodels.timeline import TimelineModel
+from kafkalab.ui.itemmodels.timeline import GLYPH, TimelineModel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
@@ -23,6 +24,8 @@ from kafkalab.ui.theme.tokens import DOCK_PADDING, RADIUS_FIELD, ROW_HEIGHT, tin
 from kafkalab.ui.widgets.delegates import EDGE
 from kafkalab.ui.widgets.painting import rounded
 from kafkalab.ui.widgets.row_table import RowTable
+
+GLYPH_WIDTH: Final = 24
 
 
 class TimelineTable(RowTable):
@@ -106,6 +109,8 @@ class PageTimeline(TimelineTable):
     def __init__(self, context: WindowContext) -> None:
         super().__init__(TimelineModel((), format_clock_second))
         self._subject: Link | None = None
+        # Printed lines have no glyph, and an empty column would get the default width.
+        self.setColumnWidth(GLYPH, GLYPH_WIDTH)
         self.link_chosen.connect(context.show_link)
         self.moment_chosen.connect(context.show_moment)
         self.why_requested.connect(context.ask_why)

@@ -159,6 +159,14 @@ def test_the_timeline_folds_an_exception_between_the_lines_and_the_exit(snapshot
     assert [(row.headline, row.tone.value) for row in rows] == snapshot
 
 
+def test_the_timeline_shows_the_message_of_a_log_line():
+    line = "2027-01-02 15:41:02,051 [main] INFO  com.acme.Flights - Reserved seat 7"
+    model = model_with(levels(), printed(1_000.0, line))
+    (row,) = with_output([], model, model.applications["flights"], None)
+    assert row.headline == "Reserved seat 7"
+    assert row.detail == line
+
+
 def test_the_message_of_an_exception_is_shown_but_not_stored():
     model = model_with(levels(CAUSE, **EXITED))
     model.apply([], levels(), 0, 5_000.0)

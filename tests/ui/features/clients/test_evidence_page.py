@@ -12,6 +12,7 @@ from kafkalab.engine.common.passwords import MASK
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.secret_marks import marked
 from kafkalab.ui.features.recordings import save_dialog
+from kafkalab.ui.itemmodels.timeline import GLYPH, TIME
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.shell.parts.stage import CLIENT
 from kafkalab.ui.shell.parts.tab_row import TabLabel, _entries
@@ -77,6 +78,12 @@ def test_the_card_replaces_the_banner_and_rewinds(page, qtbot):
     assert output.view.toPlainText().splitlines() == ["reserved A", "reserved B", "waiting"]
     context.show_page(CLIENT, "summary")
     assert overview.evidence.isHidden()
+
+
+def test_printed_lines_start_next_to_their_time(page):
+    context, _ = page
+    timeline = context.content(CLIENT, "summary").timeline
+    assert timeline.columnWidth(GLYPH) < timeline.columnWidth(TIME)
 
 
 def test_the_output_can_be_searched(page):
