@@ -33,7 +33,7 @@ from kafkalab.ui.features.programs.keeping import keep_programs
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.core.client_names import short_client_name
+from kafkalab.ui.model.core.client_names import is_chosen_client_id
 from kafkalab.ui.model.state.clients import is_user_connection
 from kafkalab.ui.shell.context import TOPIC_KINDS
 from kafkalab.ui.shell.frame.leaving import ask_to_leave
@@ -160,8 +160,13 @@ class Session(QObject):
             for connection in self.cluster.connections.values()
             if connection.level.apis and is_user_connection(connection.level)
         ]
-        connected = {short_client_name(level.application, level.client_id) for level in levels if level.client_id not in samples}
-        return sorted(connected | {program.spec.name for program in programs.all if program.is_alive} | self._launched_names())
+        launched = self._launched_names()
+        connected = {
+            level.client_id if is_chosen_client_id(level.client_id) else self.cluster.label_of(level.application)
+            for level in levels
+            if level.client_id not in samples and level.application not in launched
+        }
+        return sorted(connected | {program.spec.name for program in programs.all if program.is_alive} | launched)
 
     def _launched_names(self) -> set[str]:
         """Return the names of the running applications that were started with *Run…*."""

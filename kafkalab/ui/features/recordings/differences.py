@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.core.client_names import is_chosen_client_id
 from kafkalab.ui.model.core.entities import Group, Topic
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import NODE_SIGNS
@@ -69,7 +71,7 @@ def _cluster_properties(cluster: ClusterModel, with_internal: bool) -> Facts:
         if with_internal or not topic.internal:
             yield from _topic_properties(topic)
     for _, group in sorted(cluster.groups.items()):
-        yield from _group_properties(group)
+        yield from _group_properties(cluster, group)
 
 
 def _topic_properties(topic: Topic) -> Facts:
@@ -86,17 +88,21 @@ def _topic_properties(topic: Topic) -> Facts:
         yield from ((ComparedFact(thing, name, link), value) for name, value in values.items() if value != -1)
 
 
-def _group_properties(group: Group) -> Facts:
+def _group_properties(cluster: ClusterModel, group: Group) -> Facts:
     yield ComparedFact(group.group_id, tr("state"), group.link), group.standing
     yield ComparedFact(group.group_id, tr("assignment"), group.link), group.epoch_words
-    clients = {member.member_id: member.client_id for member in group.members}
+    names = {member.member_id: _member_name(cluster, member) for member in group.members}
     for tp, place in sorted(group.partitions.items()):
         thing = f"{group.group_id} · {tp}"
-        # Members may share a client id, so append the last characters of the member id to distinguish them.
-        owner = f"{clients.get(place.member_id, '')} (…{place.member_id[-4:]})" if place.member_id else tr("none")
+        # Members may share a name, so append the last characters of the member id to distinguish them.
+        owner = f"{names.get(place.member_id, '')} (…{place.member_id[-4:]})" if place.member_id else tr("none")
         yield ComparedFact(thing, tr("assigned to"), group.link), owner
         if place.committed >= 0:
             yield ComparedFact(thing, tr("committed offset"), group.link), place.committed
+
+
+def _member_name(cluster: ClusterModel, member: GroupMemberLevel) -> str:
+    return member.client_id if is_chosen_client_id(member.client_id) else cluster.label_of(cluster.application_of(member))
 
 
 def _leader(node_id: int, epoch: int) -> str:

@@ -17,6 +17,11 @@ def is_named_by_client_id(application: str, client_id: str) -> bool:
     return application in ("", client_id, fallback_name(client_id), given_application(client_id))
 
 
+def is_chosen_client_id(client_id: str) -> bool:
+    """Whether a developer chose the whole client id. Kafka Streams, for example, adds a UUID and a thread to the application's name."""
+    return is_custom_client_id(client_id) and fallback_name(client_id) == client_id
+
+
 def full_client_name(application: str, client_id: str, label: str = "") -> str:
     """Return a client's full display name: its application followed by its client id. A library's default client id is omitted.
 
@@ -29,7 +34,7 @@ def full_client_name(application: str, client_id: str, label: str = "") -> str:
 
 def short_client_name(application: str, client_id: str, label: str = "") -> str:
     """Return a client's short display name. This is the client id if the developer set one, and otherwise the application's label."""
-    is_generated = not is_custom_client_id(client_id) or fallback_name(client_id) != client_id
+    is_generated = not is_chosen_client_id(client_id)
     return label or application if is_generated and not is_named_by_client_id(application, client_id) else client_id or tr("unnamed client")
 
 

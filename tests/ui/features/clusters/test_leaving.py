@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from contextlib import closing
+from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from confluent_kafka import Consumer
+from confluent_kafka import Consumer, Producer
 from PySide6.QtWidgets import QMessageBox
 from pytestqt.qtbot import QtBot
 
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.bridge.programs import Programs, ProgramSpec, ProgramState
 from kafkalab.ui.bridge.saved_clusters import Switch
-from tests.support.window.whole_program import Steps, User, use_program
+from tests.support.window.whole_program import WAIT_S, Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
 
@@ -75,3 +75,22 @@ def test_quit_confirms_with_connected_clients_and_switching_keeps_user_clients(q
 
     use_program(SMALL, tmp_path, script)
     use_program(SMALL, tmp_path, after_reset, resets_window=True)
+
+
+@pytest.mark.integration
+def test_the_question_names_an_application_and_not_its_generated_client_ids(qtbot: QtBot, tmp_path: Path) -> None:
+    client_ids = {"pulses-9c286637-1111-2222-3333-444455556666-StreamThread-1-consumer", "consumer-billing-1", "rdkafka"}
+
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        session = user.session
+        with ExitStack() as clients:
+            for client_id in client_ids:
+                settings = {"bootstrap.servers": session.gateway.bootstrap_servers(), "client.id": client_id, "log_level": "0"}
+                clients.enter_context(Producer(settings)).list_topics(timeout=WAIT_S)
+            yield lambda: client_ids <= {each.level.client_id for each in session.cluster.connections.values() if each.level.apis}
+            names = session.programs_in_use()
+        assert names
+        assert client_ids.isdisjoint(names)
+
+    use_program(SMALL, tmp_path, script)

@@ -308,6 +308,22 @@ def test_other_rule_opens_the_dialog_with_the_request_or_the_client(live: LiveWi
             dialog.reject()
 
 
+def test_the_dialog_has_no_generated_client_id(live: LiveWindow, name: str) -> None:
+    with Producer({**settings(live, name), "client.id": "producer-1"}) as producer:
+        producer.produce(name, b"first")
+        producer.flush(60)
+        live.wait(lambda: any(name in connection.level.writes for connection in live.context.cluster.connections.values()))
+        right_click_produce(live, "producer-1")
+        click_in_menu("Custom rule…")
+        dialog = QApplication.activeModalWidget()
+        rule = dialog.rule()
+        offered = [dialog.client.itemText(place) for place in range(dialog.client.count())]
+        dialog.reject()
+    assert rule.app
+    assert rule.client is None
+    assert "producer-1" not in offered
+
+
 def test_a_rule_is_switched_copied_and_removed_on_its_page(live: LiveWindow, name: str) -> None:
     rule = live.lab.add_rule("Produce", topic=name, drop="response")
     live.wait(mark(live).isVisible)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import partial
 from itertools import count
 
@@ -177,6 +177,15 @@ def test_two_moments_differ_in_leaders_assignments_settings_and_offsets(story: S
     assert [value_words(found["orders", name].after) for name in ("retention.ms", "secret")] == ["1000", "hidden"]
     assert found["orders-0", "high watermark"].step_words.startswith("+")
     assert ("orders-0", "replicas") not in found
+
+
+def test_a_comparison_names_a_member_by_its_application(story: Story) -> None:
+    after = story.history.live
+    group = after.groups["billing"]
+    group.members = tuple(replace(member, client_id="rdkafka", application="till") for member in group.members)
+    owners = [str(difference.after) for difference in differences(ClusterModel(), after) if difference.fact.name == "assigned to"]
+    assert owners
+    assert not any("rdkafka" in owner for owner in owners)
 
 
 @pytest.mark.parametrize(("is_resting", "expected"), [(False, 2 * BACKGROUND_FACTOR), (True, 2)])

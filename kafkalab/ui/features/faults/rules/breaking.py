@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QMenu
 from kafkalab.engine.faults.classics import CLASSICS
 from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.ui.features.faults.rules.adding import add_rule
-from kafkalab.ui.features.faults.rules.dialog import RuleDialog
+from kafkalab.ui.features.faults.rules.dialog import RuleDialog, without_generated_id
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
@@ -30,6 +30,8 @@ class Victim(NamedTuple):
     """
     classics: dict[str, dict[str, Any]]
     """Maps the name of each applicable preset fault to the conditions that a request must match to trigger it."""
+    needs_client_id: bool = False
+    """Whether the application has a similar client, from which only the client id tells the target."""
 
 
 def of_group(cluster: ClusterModel, group: Group) -> Victim:
@@ -79,7 +81,12 @@ def of_client(cluster: ClusterModel, entry: ClientEntry) -> Victim:
     api = "Produce" if written is not None else "OffsetCommit" if group else "Fetch" if entry.reads else "Produce"
     usual = Rule(api=api, group=group, **own) if api == "OffsetCommit" else Rule(api=api, **on_topic)
     # Offer all preset faults if the client has not produced or consumed yet, because it could be either a producer or a consumer.
-    return Victim(usual, classics or dict.fromkeys(CLASSICS, own))
+    return Victim(usual, classics or dict.fromkeys(CLASSICS, own), _has_similar_client(cluster, entry))
+
+
+def _has_similar_client(cluster: ClusterModel, entry: ClientEntry) -> bool:
+    others = (other for listed in cluster.listed_as(entry.key.application) for other in _active_clients(cluster, listed.name))
+    return any(other.key.client_id != entry.key.client_id and bool(other.writes) == bool(entry.writes) for other in others)
 
 
 def _topics(entry: ClientEntry) -> set[str]:
@@ -152,4 +159,5 @@ def fill_menu(context: WindowContext, menu: QMenu, victim: Victim) -> None:
     holds = {"Produce": tr("Hold the next Produce"), "OffsetCommit": tr("Hold the next commit"), "Fetch": tr("Hold the next Fetch")}
     holds["ShareFetch"] = tr("Hold the next ShareFetch")
     menu.addAction(holds[victim.usual.api or ""], partial(add_rule, context, replace(victim.usual, hold=True, times=1)))
-    menu.addAction(tr("Custom rule…"), lambda: RuleDialog(context, victim.usual).open())
+    start = victim.usual if victim.needs_client_id else without_generated_id(victim.usual)
+    menu.addAction(tr("Custom rule…"), lambda: RuleDialog(context, start).open())

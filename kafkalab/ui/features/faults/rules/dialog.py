@@ -21,6 +21,7 @@ from kafkalab.engine.telemetry.rules import Effect, Rule
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.features.faults.rules.adding import FAULTS, adding
 from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.core.client_names import is_chosen_client_id
 from kafkalab.ui.model.listings.client_entries import client_entries
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
 from kafkalab.ui.shell.context import WindowContext
@@ -107,7 +108,8 @@ class RuleDialog(ChangeDialog):
         self._update_api_choices(of_nodes=start.from_nodes)
         self.api.setCurrentIndex(max(0, self.api.findText(start.api or "")))
         self.app = self._name(tr("Application"), {each.shared_name for each in cluster.applications.values()}, start.app)
-        self.client = self._name(tr("Client ID"), (key.client_id for key in client_entries(cluster)), start.client)
+        client_ids = (key.client_id for key in client_entries(cluster) if is_chosen_client_id(key.client_id))
+        self.client = self._name(tr("Client ID"), client_ids, start.client)
         self.topic = self._name(tr("Topic"), (name for name, topic in cluster.topics.items() if not topic.internal), start.topic)
         self.partition = self._number(tr("Partition"), -1, -1, tr("any"))
         self.group = self._name(tr("Group"), cluster.groups, start.group)
@@ -210,6 +212,11 @@ class RuleDialog(ChangeDialog):
         super().succeed(result)
         if self.rule().hold and self._replaces is None:
             self._context.show_page(FAULTS)
+
+
+def without_generated_id(rule: Rule) -> Rule:
+    """Select a rule's client only by its application if its id is generated. Such an id may also change when the application restarts."""
+    return replace(rule, client=None) if rule.app and not is_chosen_client_id(rule.client or "") else rule
 
 
 def _is_valid(rule: Rule) -> bool:

@@ -77,9 +77,9 @@ def _add(context: WindowContext, **effect: Any) -> None:
 
 
 def _ask(context: WindowContext) -> None:
-    from kafkalab.ui.features.faults.rules.dialog import RuleDialog
+    from kafkalab.ui.features.faults.rules.dialog import RuleDialog, without_generated_id
 
-    RuleDialog(context, _matching_rule(context, hold=True)).open()
+    RuleDialog(context, without_generated_id(_matching_rule(context, hold=True))).open()
 
 
 def _fill_error_menu(context: WindowContext, menu: QMenu) -> None:
