@@ -16,6 +16,8 @@ LONG_PREFIX: Final = 12
 """Names that share a prefix of at least this length are grouped even in a short list. Repeating such a long prefix would leave little room
 for the rest of each name.
 """
+LOOSE_FAMILY_MAX: Final = 24
+"""New names join their listed relatives until this many share a prefix. Later ones get a branch, or a test suite would flood the list."""
 _DOTTED_PART: Final = re.compile(r"[^.]+\.(?=.)")
 _WORD: Final = re.compile(r"[._-]*[^._-]+[._-](?=.)")
 
@@ -60,7 +62,7 @@ def fold_names(names: Collection[str], start: int = 0) -> list[Branch | str]:
 
 
 class Folding:
-    """Folds a list that changes, and leaves each name where it is. Only a family that outgrows a short list moves into a new branch."""
+    """Folds a list that changes, and leaves each name where it is. Only new names start a branch."""
 
     def __init__(self) -> None:
         self._folded: list[Branch | str] = []
@@ -80,13 +82,22 @@ def _refolded(before: list[Branch | str], names: Collection[str], start: int) ->
         by_prefix.setdefault("" if name in loose else next(prefixes, ""), []).append(name)
     folded: list[Branch | str] = []
     for entry in fold_names(by_prefix.pop("", []), start):
-        if isinstance(entry, Branch) and entry.size <= UNFOLDED_MAX and not loose.isdisjoint(entry.names()):
-            folded += entry.names()
+        if isinstance(entry, Branch) and not loose.isdisjoint(entry.names()):
+            folded += _around_listed(entry, loose)
         else:
             folded.append(entry)
     for prefix, inside in by_prefix.items():
         folded.append(Branch(prefix, len(inside), _refolded(branches[prefix].children, inside, len(prefix))))
     return _in_order(folded)
+
+
+def _around_listed(family: Branch, listed: Collection[str]) -> list[Branch | str]:
+    """Arrange a family without moving its names that are already listed."""
+    new = [name for name in family.names() if name not in listed]
+    if not new or family.size <= LOOSE_FAMILY_MAX:
+        return list(family.names())
+    branch = Branch(family.prefix, len(new), fold_names(new, len(family.prefix)))
+    return [branch, *(name for name in family.names() if name in listed)]
 
 
 def _in_order(entries: list[Branch | str]) -> list[Branch | str]:

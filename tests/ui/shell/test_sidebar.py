@@ -17,7 +17,7 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.features.traffic.leftovers import demo_leftovers
 from kafkalab.ui.itemmodels import sidebar
 from kafkalab.ui.itemmodels.inspection import inspect
-from kafkalab.ui.itemmodels.name_folding import Branch, Folding, fold_names
+from kafkalab.ui.itemmodels.name_folding import LOOSE_FAMILY_MAX, Branch, Folding, fold_names
 from kafkalab.ui.itemmodels.roles import GlyphRole, LinkRole, RemarkRole, ToneRole
 from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, Place, SidebarModel
 from kafkalab.ui.model.cluster import ClusterModel
@@ -406,10 +406,24 @@ def test_new_topics_move_no_listed_topic_into_a_folder(model: ClusterModel, heal
     assert tree.index_of(Link.topic("trips.started")).parent() == tree.index_of(TOPICS)
 
 
-def test_a_family_that_outgrows_a_short_list_is_folded_and_stays_so() -> None:
+def test_a_growing_family_keeps_its_place() -> None:
+    folding = Folding()
+    names = [f"app-store-{number}-changelog" for number in range(12)]
+    for count in range(1, len(names) + 1):
+        assert folding.fold(names[:count]) == names[:count]
+
+
+def test_a_flood_of_names_is_folded_without_those_that_are_listed() -> None:
+    folding = Folding()
+    names = [f"test-{number}" for number in range(LOOSE_FAMILY_MAX + 5)]
+    for count in range(1, len(names)):
+        folding.fold(names[:count])
+    assert folding.fold(names) == [Branch("test-", 5, names[LOOSE_FAMILY_MAX:]), *names[:LOOSE_FAMILY_MAX]]
+
+
+def test_a_family_that_appears_at_once_is_folded_and_stays_so() -> None:
     folding = Folding()
     names = [f"test-{number}" for number in range(9)]
-    assert folding.fold(names[:8]) == names[:8]
     assert folding.fold(names) == [Branch("test-", 9, names)]
     assert folding.fold(names[:1]) == [Branch("test-", 1, names[:1])]
     assert folding.fold([]) == []
