@@ -68,6 +68,7 @@ class DesktopApp(Session):
         assert options is not None, "the cluster is KafkaLab's own"
         host = RestartableHost(options, reader, process)
         gateway = CommandGateway(host, lambda _: RemoteWorkload(host.running, APP_DEMO), node_name=cluster.node_name)
+        gateway.earlier_demo_topic_id = (read_traffic_state(folder_of(options)) or TrafficState()).topic_id
         _expect_nodes(cluster, options)
         super().__init__(app, switcher, settings, cluster, gateway, reader)
         self.host = host

@@ -147,6 +147,8 @@ class CommandGateway(QObject):
         self._traffic_factory = traffic_factory
         self._node_name = node_name
         self._traffic: RemoteWorkload | None = None
+        self.earlier_demo_topic_id = ""
+        """The id of the topic that the demo traffic created before this session, if any."""
         self._workers = ThreadPoolExecutor(WORKERS, thread_name_prefix="kafkalab-command")
         self._number = 0
         self._under_way: dict[int, SubmittedCommand] = {}

@@ -16,7 +16,10 @@ def demo_leftovers(cluster: ClusterModel, topic: str) -> set[Link]:
         return set()
     built_in = (FORM_CLIENT_ID, MANUAL_CLIENT_ID)
     others = [other for name, other in cluster.applications.items() if name not in names and not name.startswith(built_in)]
-    if all(is_script(other) or {*other.reads, *other.writes} <= {topic} for other in others):
+    has_project = any(not is_script(other) and {*other.reads, *other.writes} - {topic} for other in others)
+    # After a cluster is reopened, its topics are there before the applications that use them.
+    is_reopened_project = not any(demo.has_connected for demo in demos) and _has_other_topics(cluster, topic)
+    if not (has_project or is_reopened_project):
         return set()
     # The demo's groups are named after its applications.
     groups = names.union(*(demo.groups for demo in demos)).difference(*(other.groups for other in others))
@@ -24,3 +27,7 @@ def demo_leftovers(cluster: ClusterModel, topic: str) -> set[Link]:
     if not any(other.is_running and (topic in other.reads or topic in other.writes) for other in others):
         links.add(Link.topic(topic))
     return set(filter(cluster.exists, links))
+
+
+def _has_other_topics(cluster: ClusterModel, demo_topic: str) -> bool:
+    return any(name != demo_topic and not topic.internal for name, topic in cluster.topics.items())

@@ -72,7 +72,14 @@ class DemoReset(QObject):
         context = self._context
         if not context.is_past and (context.gateway.workload_running or self._is_resetting):
             return set()
-        return demo_leftovers(context.cluster, self._topic) - context.findings.marks.keys()
+        return demo_leftovers(context.cluster, self._topic or self._earlier_topic()) - context.findings.marks.keys()
+
+    def _earlier_topic(self) -> str:
+        """Return the name of the demo topic from an earlier session, if it still exists."""
+        topic_id = self._context.gateway.earlier_demo_topic_id
+        if not topic_id:
+            return ""
+        return next((name for name, topic in self._context.cluster.topics.items() if topic.topic_id == topic_id), "")
 
     def _is_offered(self) -> bool:
         return bool(self._topic) or self._is_resetting

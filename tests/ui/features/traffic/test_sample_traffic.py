@@ -10,6 +10,7 @@ import pytest
 from kafkalab import Lab
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.model.core.links import Link
 from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300), pytest.mark.usefixtures("qtbot")]
@@ -58,3 +59,23 @@ def test_the_demo_traffic_toggle_is_stored_per_cluster(shop: Path, tmp_path: Pat
     open_cluster(tmp_path / "empty", has_traffic=True, then=toggle)
     open_cluster(shop, has_traffic=True)
     open_cluster(tmp_path / "empty", has_traffic=False)
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("is_stopped", [True, False], ids=["stopped", "left running"])
+def test_the_demo_stays_out_of_the_sidebar_of_a_reopened_project(tmp_path: Path, is_stopped: bool) -> None:
+    def start_project(user: User) -> Steps:
+        yield lambda: user.session.gateway.workload_status().acknowledged
+        if is_stopped:
+            yield from toggle(user)
+        yield from user.do(call("create_topic", "orders"))
+
+    def look_at_sidebar(user: User) -> Steps:
+        sidebar = user.session.window.sidebar.model
+        yield lambda: "demo-orders" in user.session.cluster.topics
+        yield lambda: sidebar.index_of(Link.topic("orders")).isValid()
+        user.session.window.context.stage.refresh_requested.emit()
+        assert not sidebar.index_of(Link.topic("demo-orders")).isValid()
+
+    open_cluster(tmp_path / "shop", has_traffic=True, then=start_project)
+    open_cluster(tmp_path / "shop", has_traffic=False, then=look_at_sidebar)
