@@ -62,6 +62,7 @@ class SegmentLists:
             recovered_offset=log.recovered_offset,
             deleted=log.recently_deleted,
             last_fetch=last_fetch,
+            last_write_ms=_last_write_ms(log),
             omitted=log.segment_count - len(segments),
             empty_offsets=-1 if empty is None else sum(empty.values()),
             first_dirty_offset=-1 if log.first_dirty_offset is None else log.first_dirty_offset,
@@ -99,6 +100,14 @@ class SegmentLists:
     def _clear_older(self, tp: TopicPartition) -> None:
         if self._older.pop(tp, None) is not None:
             self._sink.level(OlderSegmentsKey(self._node_id, *tp), None)
+
+
+def _last_write_ms(log: Log) -> int:
+    try:
+        return log.last_write_ms()
+    except OSError:
+        # A failed disk is handled by the next read or write, not by telemetry.
+        return -1
 
 
 def _segment_details(segments: list[SegmentInfo], log_end_offset: int, empty: Mapping[int, int]) -> tuple[SegmentFacts, ...]:

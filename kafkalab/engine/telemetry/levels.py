@@ -500,6 +500,7 @@ class SegmentsLevel(ByFields):
     recovered_offset: int = -1
     deleted: tuple[DeletedSegment, ...] = ()  # the segments that were deleted most recently since the broker started, in offset order
     last_fetch: SentFetch | None = None
+    last_write_ms: int = -1  # when the newest record was stored, whatever its timestamp; -1 if the log is empty or this is not reported
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

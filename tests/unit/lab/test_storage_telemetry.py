@@ -66,6 +66,19 @@ def test_a_power_loss_keeps_exactly_what_was_reported_as_flushed() -> None:
         assert reported(lab, lambda level: level.recovered_offset > 0).segments[-1].end_offset == 3
 
 
+@pytest.mark.integration
+def test_the_time_of_the_last_write_ignores_timestamps_and_survives_a_restart() -> None:
+    with Lab(brokers=1, controllers=1, port=0) as lab:
+        lab.create_topic("photos", partitions=1, replication_factor=1, config={"retention.ms": "-1"})
+        write(lab, 10, timestamp=1_000)
+        written_ms = reported(lab, lambda level: level.segments[-1].end_offset == 1).last_write_ms
+        assert written_ms > 1_000
+        lab.roll_log("photos")
+        lab.stop(1)
+        lab.restart(1)
+        assert reported(lab, lambda level: len(level.segments) == 2).last_write_ms == written_ms
+
+
 @pytest.mark.thorough
 def test_a_later_flush_is_reported_and_tls_is_never_zero_copy() -> None:
     with Lab(brokers=1, controllers=1, combined=True, port=0, secure=True) as lab:

@@ -383,6 +383,11 @@ class Log(LogFiles):
         """Return the base offset and the file modification time of each segment that has records."""
         return [(segment.base_offset, segment.modified_ms()) for segment in self._segments if segment.size]
 
+    def last_write_ms(self) -> int:
+        """Return the modification time of the newest segment file that has records, or -1 if there is none."""
+        newest = next((segment for segment in reversed(self._segments) if segment.size), None)
+        return -1 if newest is None else newest.modified_ms()
+
     def max_timestamp(self) -> TimestampOffset | None:
         """Return the largest timestamp in the log and the offset of the first record with that timestamp."""
         return self._segments.max_timestamp()

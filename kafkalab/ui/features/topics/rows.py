@@ -25,7 +25,8 @@ class TopicRow(NamedTuple):
     retention: RetentionFacts | None
     under_replicated: int
     leaderless: int
-    idle_ms: float  # time since the newest record; infinite if there are no records
+    idle_ms: float  # time since the last write; infinite if there are no records
+    is_by_timestamp: bool  # the time of the last write is unknown, so idle_ms is the age of the newest record's timestamp
 
 
 def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = None, newest_ms: int = -1) -> TopicRow:
@@ -34,6 +35,7 @@ def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = No
     """
     under_replicated = leaderless = 0
     size, rate = -1, 0.0
+    last_write_ms = -1
     for partition in topic.partitions.values():
         under_replicated += partition.is_under_replicated
         leaderless += partition.is_leaderless
@@ -43,12 +45,22 @@ def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = No
             continue
         if replica.size_bytes >= 0:
             size = max(size, 0) + replica.size_bytes
+        last_write_ms = max(last_write_ms, replica.last_write_ms)
         # Check the last two segments, because the active segment may be empty.
         for segment in replica.segment_list[-2:]:
             retention, newest_ms = replica.retention, max(newest_ms, segment.max_timestamp)
-    idle_ms = 0.0 if rate else inf if newest_ms < 0 else max(0.0, now_ms - newest_ms)
+    is_by_timestamp = last_write_ms < 0 and not rate
+    since_ms = newest_ms if is_by_timestamp else last_write_ms
+    idle_ms = 0.0 if rate else inf if since_ms < 0 else max(0.0, now_ms - since_ms)
     records = count_records(topic, may_be_compacted=retention is not None and not retention.deletes)
-    return TopicRow(topic, records, size, rate, retention, under_replicated, leaderless, idle_ms)
+    return TopicRow(topic, records, size, rate, retention, under_replicated, leaderless, idle_ms, is_by_timestamp)
+
+
+def _last_write(row: TopicRow) -> str:
+    if row.idle_ms == inf:
+        return UNKNOWN
+    ago = short_ago(row.idle_ms)
+    return tr("dated {ago}").format(ago=ago) if row.is_by_timestamp else ago
 
 
 def _retention(row: TopicRow) -> str:
@@ -127,11 +139,11 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
     ),
     Column(
         translatable("Last write"),
-        lambda row: short_ago(row.idle_ms) if row.idle_ms < inf else UNKNOWN,
+        _last_write,
         lambda row: row.idle_ms,
         mono=True,
         tone=lambda _: Tone.MUTED,
-        tip=translatable("Based on the timestamp of the newest record"),
+        tip=translatable("When a broker last stored a record. If that is unknown, “dated” gives the newest record's timestamp."),
         width=100,
     ),
 )

@@ -213,6 +213,7 @@ class Replica:
     recovered_offset: int = -1  # see SegmentsLevel
     deleted_segments: tuple[DeletedSegment, ...] = ()
     last_fetch: SentFetch | None = None
+    last_write_ms: int = -1  # see SegmentsLevel
     outline: OutlineLevel = NO_OUTLINE  # leader epochs, transactions, offset gaps and log cleaner state
     lag: int = 0  # number of records behind the leader's log end offset
     left_isr_at_ms: float = -1.0  # when the replica last left the ISR; -1 while in the ISR

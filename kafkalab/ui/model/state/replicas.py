@@ -136,6 +136,7 @@ class ReplicaReports:
         replica.empty_offsets = level.empty_offsets
         replica.flushed_offset, replica.recovered_offset = level.flushed_offset, level.recovered_offset
         replica.deleted_segments, replica.last_fetch = level.deleted, level.last_fetch
+        replica.last_write_ms = level.last_write_ms
         change.touch_replica(TopicPartition(key.topic, key.partition))
 
     def _update_outline(self, key: OutlineKey, level: OutlineLevel | None, change: ChangeSet) -> None:

@@ -59,6 +59,9 @@ class FakeLog:
     def newest_aborted(self, count: int) -> list[object]:
         return []
 
+    def last_write_ms(self) -> int:
+        return -1
+
     def segments(self) -> list[SegmentInfo]:
         return list(self._segments)
 
