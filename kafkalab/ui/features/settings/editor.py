@@ -129,6 +129,9 @@ class SettingsEditor(StageView):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
+        self._lay_out()
+
+    def _lay_out(self) -> None:
         self._arrange(is_stacked=self.height() >= STACKED_FROM or self._second.isHidden())
 
     def choose_setting(self, name: str) -> None:

@@ -13,8 +13,11 @@ from kafkalab.ui.model.diagnoses.forecast import SegmentForecast, forecast, loss
 from kafkalab.ui.shell.changes.parts import PlainTable
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset
+from kafkalab.ui.theme.tokens import ROW_HEIGHT
 
 FORECAST_INTERVAL_MS: Final = 1000
+ANY_HEIGHT: Final = (1 << 24) - 1
+"""Qt's QWIDGETSIZE_MAX."""
 _SEGMENTS: Final[tuple[Column[SegmentForecast], ...]] = (
     Column(
         translatable("Segment"),
@@ -71,8 +74,7 @@ class TopicSettings(SettingsEditor):
         super().__init__(context, segments)
         self.segments = segments
         self._shown_at_ms = 0.0
-        # Segments cannot be shown for an attached (external) cluster, because the Kafka protocol has no request that lists them.
-        segments.setVisible(context.cluster.can("see_logs"))
+        segments.hide()
 
     def refresh(self) -> None:
         """Refresh the configs and the estimated segment deletion times."""
@@ -85,13 +87,22 @@ class TopicSettings(SettingsEditor):
 
     def _arrange(self, *, is_stacked: bool) -> None:
         super()._arrange(is_stacked=is_stacked)
-        self.segments.show_optional_columns(lambda _: is_stacked)
+        segments = self.segments
+        segments.show_optional_columns(lambda _: is_stacked)
+        # The configs get the height that the segments do not need.
+        frame = 2 * segments.frameWidth() + segments.horizontalHeader().sizeHint().height()
+        if segments.horizontalScrollBar().maximum():
+            frame += segments.horizontalScrollBar().sizeHint().height()
+        segments.setMaximumHeight(frame + segments.source.rowCount() * ROW_HEIGHT if is_stacked else ANY_HEIGHT)
 
     def _preview(self, value: str | None) -> str:
         cluster = self._context.cluster
         self._shown_at_ms, topic = cluster.now_ms, cluster.topics.get(self._topic or "")
         rows = [] if topic is None else forecast(topic, {} if value is None else {self._name: value}, cluster.now_ms)
         self.segments.source.set_rows(rows)
+        # An attached cluster has none either, because the Kafka protocol has no request that lists segments.
+        self.segments.setVisible(bool(rows))
+        self._lay_out()
         if topic is None or value is None:
             return ""
         return loss_words(topic, rows, cluster.groups.values(), self._name, self._settings[self._name].value or "", value)

@@ -110,7 +110,7 @@ class PartitionsTab(StageView):
 
     def _share_height(self) -> None:
         """Give the height to the log view first, then to the table, and then to the segment diagram. If the user asks for the whole table
-        or for the diagram, the log view shrinks, or gives up its place.
+        or for the diagram, the log view shrinks, or gives up its place. It also shrinks while the topic has no records to show.
         """
         segments = self.segments
         width = self.width() - 2 * DOCK_PADDING
@@ -126,7 +126,9 @@ class PartitionsTab(StageView):
             room -= SPACING + segments.height_without_picture(width)
         if not self.table.isHidden():
             reserved = segments.picture_height if self._wants_segments else 0
-            needed = max(self.panel.sizeHint().height(), self.panel.minimumSizeHint().height() + reserved)
+            needed = self.panel.minimumSizeHint().height() + reserved
+            if self._first_with_records() is not None:
+                needed = max(needed, self.panel.sizeHint().height())
             self.table.fit_height(room - SPACING - needed, reserved)
             room -= SPACING + self.table.height()
         room -= segments.picture_height
@@ -164,11 +166,13 @@ class PartitionsTab(StageView):
         if (name := self._context.topic) != self.topic_name:
             self.topic_name, self._number = name, None
             self.table.expand.setChecked(False)
-        if self._number is None and (topic := self._context.cluster.topics.get(name)) is not None:
-            self._number = next(
-                (partition.partition for partition in topic.sorted_partitions if partition.log_end_offset > partition.log_start_offset),
-                None,
-            )
+        if self._number is None:
+            self._number = self._first_with_records()
+
+    def _first_with_records(self) -> int | None:
+        topic = self._context.cluster.topics.get(self.topic_name)
+        partitions = [] if topic is None else topic.sorted_partitions
+        return next((partition.partition for partition in partitions if partition.log_end_offset > partition.log_start_offset), None)
 
     def _partition(self) -> Partition | None:
         return self._context.cluster.partition(self.topic_name, self._number or 0)

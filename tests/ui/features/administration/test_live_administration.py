@@ -96,6 +96,18 @@ def shown_cells(table: QTableView, *headers: str) -> list[tuple[str, ...]]:
     return cells(table, *(place for place in named if not table.isColumnHidden(place)))
 
 
+@pytest.mark.parametrize("segment_count", [0, 1])
+def test_the_configs_get_the_room_that_the_segments_leave(live: LiveWindow, segment_count: int) -> None:
+    name = f"notes-{segment_count}"
+    live.lab.create_topic(name, 1)
+    if segment_count:
+        live.lab.produce(name, "first")
+    tab = two_clicks(live, TOPIC, name, "settings")
+    live.wait(lambda: tab.field.text() == "7 d" and len(cells(tab.segments)) == segment_count)
+    QApplication.processEvents()
+    assert tab.table.rowAt(tab.table.viewport().height() - 1) > 12
+
+
 def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     hourly_topic(live.lab, "clicks")
     live.lab.set_offsets("slow", {"clicks-0": 5})

@@ -210,7 +210,7 @@ def test_the_table_and_the_log_show_the_same_partition(qtbot: QtBot, window: Mai
 
 def test_a_long_table_takes_the_place_of_the_log_only_on_request(qtbot: QtBot, tmp_path: Path) -> None:
     with hand_fed_window(NotingHost(), tmp_path) as window:
-        feed(window, SampleCluster(topics=[TopicSpec("orders", 300)]), 500)
+        feed(window, SampleCluster(topics=[TopicSpec("orders", 300)], records_per_second=40_000), 500)
         view = partitions_tab(window)
         grid = view.table.grid
         for height in (680, *range(744, 769, 2)):
@@ -226,6 +226,15 @@ def test_a_long_table_takes_the_place_of_the_log_only_on_request(qtbot: QtBot, t
         assert view.panel.isVisible()
         assert view.picture.scene.subject == Link.of_partition("orders", 299)
         assert grid.rowAt(grid.viewport().height() - 1) == 299
+
+
+def test_the_table_takes_the_room_of_an_empty_log(qapp: QApplication, tmp_path: Path) -> None:
+    with hand_fed_window(NotingHost(), tmp_path) as window:
+        feed(window, SampleCluster(topics=[TopicSpec("orders", 8)], records_per_second=0), 500)
+        view = partitions_tab(window)
+        resize(window, 768)
+        assert view.table.grid.verticalScrollBar().maximum() == 0
+        assert view.panel.isVisible()
 
 
 def test_moving_a_replica_is_suggested_only_if_a_broker_is_free(window: MainWindow, model: ClusterModel) -> None:
