@@ -66,7 +66,10 @@ _AFTER_LEVEL: Final = tuple(
 _ONLY_GAP: Final = re.compile(rf"{_GAP}?")
 _TRAILING_LOGGER: Final = re.compile(r" \(((?:[a-z]\w*+\.)++[A-Z][\w$]*+)(?::\d++)?\)$")
 _LIBRDKAFKA: Final = re.compile(r"%([0-7])\|(\d++\.\d++)\|\w++\|([^|]*+)\| (?:\[thrd:[^ ]*\]: )?")
-_CLIENT_CONTEXT: Final = re.compile(r"\[(?:Consumer|Producer|AdminClient|ShareConsumer) (?:instanceId|clientId)=[^\]]*+\] ")
+_CLIENT_CONTEXT: Final = re.compile(
+    r"(?:\[(?:Consumer|Producer|AdminClient|ShareConsumer) (?:instanceId|clientId)=|stream-(?:thread|client) \[)[^\]]*+\] "
+)
+"""What Kafka's Java clients put before each of their messages."""
 
 _TIME_KEYS: Final = ("timestamp", "time", "ts", "asctime", "t", "timemillis", "instant")
 _LOGGER_KEYS: Final = ("loggername", "logger", "loglogger", "name", "category", "sourcecontext")

@@ -17,7 +17,7 @@ from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_clock, format_clock_second
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_SECONDARY_PX, group_colour, tint
-from kafkalab.ui.widgets.painting import RIGHT, draw_name, draw_text, text_width
+from kafkalab.ui.widgets.painting import RIGHT, colour, draw_name, draw_text, text_width
 
 COLUMN_GAP: Final = 14
 SERVICE_WIDTH_MAX: Final = 150
@@ -47,9 +47,12 @@ class OutputColumns:
         return round(DOCK_PADDING + self._time_width + self._service_width + self._level_width)
 
     def right_width(self, view_width: int) -> int:
-        link_width = text_width(tr("Show record"), ui_font(FONT_SECONDARY_PX)) + 1
-        width = link_width if self.is_as_printed else max(link_width, min(LOGGER_WIDTH_MAX, view_width / 6))
-        return round(width) + 2 * COLUMN_GAP
+        logger_width = 0 if self.is_as_printed else min(LOGGER_WIDTH_MAX, view_width / 6)
+        return round(max(self._link_width, logger_width)) + 2 * COLUMN_GAP
+
+    @property
+    def _link_width(self) -> float:
+        return text_width(tr("Show record"), ui_font(FONT_SECONDARY_PX))
 
     @property
     def _time_width(self) -> float:
@@ -97,13 +100,22 @@ class OutputColumns:
         elif row.printed.source == "stderr":
             draw_text(painter, line, "stderr", ui_font(FONT_SECONDARY_PX), theme.muted, elide=False)
 
-    def paint_right(self, painter: QPainter, row: ShownRow, line: QRectF) -> None:
-        line = line.adjusted(COLUMN_GAP, 0, -COLUMN_GAP, 0)
+    def link_area(self, line: QRectF) -> QRectF:
+        """The end of a line, where a row has its link."""
+        return line.adjusted(line.width() - self._link_width - 2 * COLUMN_GAP, 0, 0, 0)
+
+    def paint_right(self, painter: QPainter, row: ShownRow, line: QRectF, text_end: float) -> None:
+        """Paint the link, which covers a long message, or else the logger, if the message leaves room for it."""
+        theme = applied_theme()
         font = ui_font(FONT_SECONDARY_PX)
+        area = line.adjusted(COLUMN_GAP, 0, -COLUMN_GAP, 0)
         if self.record_of(row) is not None:
-            draw_text(painter, line, tr("Show record"), font, applied_theme().accent, RIGHT, elide=False)
+            painter.fillRect(self.link_area(line), colour(self.band(row) or theme.panel))
+            draw_text(painter, area, tr("Show record"), font, theme.accent, RIGHT, elide=False)
         elif row.is_first and row.message.log is not None and not self.is_as_printed:
-            draw_name(painter, line, short_logger(row.message.log.logger), font, applied_theme().muted, RIGHT)
+            logger = short_logger(row.message.log.logger)
+            if text_end + COLUMN_GAP <= max(area.left(), area.right() - text_width(logger, font)):
+                draw_name(painter, area, logger, font, theme.muted, RIGHT)
 
     def _time_of(self, row: ShownRow) -> str:
         if self.is_as_printed:

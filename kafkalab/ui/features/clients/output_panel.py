@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, QSignalBlocker
+from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
@@ -57,7 +57,8 @@ class OutputPanel(StageView):
         self._tools = self._make_tools()
         vbox(card(self._tools, hairline(), self.view, self._empty), on=self, margins=0)
         self.search.field.textChanged.connect(self._search)
-        self.view.verticalScrollBar().valueChanged.connect(self._scrolled)
+        # An update scrolls several times before the view is where it belongs.
+        self.view.verticalScrollBar().valueChanged.connect(self._scrolled, Qt.ConnectionType.QueuedConnection)
         self.view.fold_toggled.connect(self._toggle_fold)
         self.view.record_requested.connect(self._show_record)
         context.moment_changed.connect(self._start_over)
@@ -108,8 +109,6 @@ class OutputPanel(StageView):
             self._is_held = False
             self.view.replace_rows(self._rows())
         elif has_changed or self._is_held:
-            # Scrolling during the update must not start another one.
-            self._is_held = False
             self._is_held = not self.view.continue_rows(self._rows())
         else:
             return
@@ -216,6 +215,7 @@ class OutputPanel(StageView):
     def _toggle_fold(self, row: ShownRow) -> None:
         self._output.toggle(row.key)
         self._show_rows(follows=False)
+        self.view.show_below(row.key)
 
     def _set_wrapped(self, is_wrapped: bool) -> None:
         self.wrap.setText(tr("Do not wrap") if is_wrapped else tr("Wrap"))

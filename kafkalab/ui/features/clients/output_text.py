@@ -10,12 +10,13 @@ from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QResizeEvent, QTextBlock, QTextCharFormat, QTextCursor, QTextDocument
 from PySide6.QtWidgets import QPlainTextDocumentLayout, QPlainTextEdit
 
-from kafkalab.ui.model.listings.service_output import ShownRow
+from kafkalab.ui.model.listings.service_output import RowKey, ShownRow
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.widgets.painting import colour
 
 ROW_SPACING: Final = 6
+ROWS_BELOW_MIN: Final = 3
 
 
 def shown_text(row: ShownRow) -> str:
@@ -61,6 +62,10 @@ class OutputText(QPlainTextEdit):
     def is_at_end(self) -> bool:
         bar = self.verticalScrollBar()
         return bar.value() >= bar.maximum()
+
+    @property
+    def is_wrapped(self) -> bool:
+        return self.lineWrapMode() != QPlainTextEdit.LineWrapMode.NoWrap
 
     def scroll_to_end(self) -> None:
         self.verticalScrollBar().setValue(self.verticalScrollBar().maximum())
@@ -120,6 +125,12 @@ class OutputText(QPlainTextEdit):
         cursor.setPosition(block.position() + utf16_length(text[:end]), QTextCursor.MoveMode.KeepAnchor)
         self.setTextCursor(cursor)
         self.centerCursor()
+
+    def show_below(self, key: RowKey) -> None:
+        """If a row is at the lower edge, scroll so that the rows after it are in sight."""
+        for row, block, _ in list(self.visible_rows())[-ROWS_BELOW_MIN:]:
+            if row.key == key and not self.is_at_end:
+                self._scroll_to(max(0, block.blockNumber() - 1))
 
     def visible_rows(self) -> Iterator[tuple[ShownRow, QTextBlock, QRectF]]:
         """Yield the rows in the viewport, each with an area that has its text in the middle."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Final
 
-from PySide6.QtCore import QEvent, QRect, QRectF, Qt, Signal
+from PySide6.QtCore import QEvent, QRectF, Qt, Signal
 from PySide6.QtGui import (
     QContextMenuEvent,
     QGuiApplication,
@@ -20,6 +20,7 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QMenu, QWidget
 
+from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.ui.features.clients.output_columns import OutputColumns
 from kafkalab.ui.features.clients.output_text import ROW_SPACING, OutputText, utf16_length
 from kafkalab.ui.language import tr
@@ -38,19 +39,15 @@ HIGHLIGHTS_MAX: Final = 50
 class _Margin(QWidget):
     """The columns on one side. Its tooltip is the line as it was printed."""
 
-    def __init__(self, view: OutputView, paint_row: Callable[[QPainter, ShownRow, QRectF], None], *, has_links: bool) -> None:
+    def __init__(self, view: OutputView, paint: Callable[[QPainter], None]) -> None:
         super().__init__(view)
         self._view = view
-        self._paint_row = paint_row
-        self._has_links = has_links
-        self.setMouseTracking(has_links)
+        self._paint = paint
+        self.setMouseTracking(True)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         with Painter(self) as painter:
-            for row, block, area in self._view.visible_rows():
-                if (band := self._view.columns.band(row)) is not None:
-                    painter.fillRect(QRectF(0, area.top(), self.width(), area.height()), colour(band))
-                self._paint_row(painter, row, QRectF(0, area.top(), self.width(), block.layout().lineAt(0).height() + ROW_SPACING))
+            self._paint(painter)
 
     def event(self, event: QEvent) -> bool:
         if isinstance(event, QHelpEvent) and event.type() == QEvent.Type.ToolTip:
@@ -60,18 +57,10 @@ class _Margin(QWidget):
         return super().event(event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        row = self._view.row_at(event.position().y())
-        is_link = self._has_links and row is not None and self._view.columns.record_of(row) is not None
-        self.setCursor(Qt.CursorShape.PointingHandCursor if is_link else Qt.CursorShape.ArrowCursor)
+        self.setCursor(Qt.CursorShape.PointingHandCursor if self._view.is_clickable(event) else Qt.CursorShape.ArrowCursor)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        row = self._view.row_at(event.position().y())
-        if row is None or event.button() != Qt.MouseButton.LeftButton:
-            return
-        if self._has_links and (record := self._view.columns.record_of(row)) is not None:
-            self._view.record_requested.emit(record)
-        elif row.can_fold:
-            self._view.fold_toggled.emit(row)
+        self._view.take_click(event)
 
     def wheelEvent(self, event: QWheelEvent) -> None:
         self._view.wheelEvent(event)
@@ -89,31 +78,73 @@ class OutputView(OutputText):
         self.searched = ""
         """The text to highlight, in lower case."""
         self.setAccessibleName(tr("Output"))
-        self.left: Final = _Margin(self, columns.paint_left, has_links=False)
-        self.right: Final = _Margin(self, columns.paint_right, has_links=True)
+        self.left: Final = _Margin(self, self._paint_left)
+        self.right: Final = _Margin(self, self._paint_right)
         self.viewport().setMouseTracking(True)
         self.updateRequest.connect(self._update_margins)
         self.fit_columns()
 
     def fit_columns(self) -> None:
-        """Call this when the columns have changed."""
+        """Call this when the columns have changed. Unless lines wrap, the right column lies over their ends."""
         left = self.columns.left_width
         right = self.columns.right_width(self.width())
-        if (left, right) != (self.viewportMargins().left(), self.viewportMargins().right()):
-            self.setViewportMargins(left, 0, right, 0)
+        reserved = right if self.is_wrapped else 0
+        if (left, reserved) != (self.viewportMargins().left(), self.viewportMargins().right()):
+            self.setViewportMargins(left, 0, reserved, 0)
         viewport = self.viewport().geometry()
         self.left.setGeometry(viewport.left() - left, viewport.top(), left, viewport.height())
-        self.right.setGeometry(viewport.right() + 1, viewport.top(), right, viewport.height())
-        self.update()
+        self.right.setGeometry(viewport.right() + 1 + reserved - right, viewport.top(), right, viewport.height())
+        self.right.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents, not self.is_wrapped)
+        self.viewport().update()
+        self._update_margins()
+
+    def set_wrapped(self, is_wrapped: bool) -> None:
+        super().set_wrapped(is_wrapped)
+        self.fit_columns()
 
     def row_at(self, y: float) -> ShownRow | None:
         return next((row for row, _, area in self.visible_rows() if area.top() <= y < area.bottom()), None)
 
+    def is_clickable(self, event: QMouseEvent) -> bool:
+        row = self.row_at(event.position().y())
+        return row is not None and (row.can_fold or self._link_at(row, event) is not None)
+
+    def take_click(self, event: QMouseEvent) -> None:
+        row = self.row_at(event.position().y())
+        if row is None or event.button() != Qt.MouseButton.LeftButton:
+            return
+        if (record := self._link_at(row, event)) is not None:
+            self.record_requested.emit(record)
+        elif row.can_fold:
+            self.fold_toggled.emit(row)
+
+    def _link_at(self, row: ShownRow, event: QMouseEvent) -> RecordPosition | None:
+        link = self.columns.link_area(QRectF(self.right.rect()))
+        return self.columns.record_of(row) if self.right.mapFromGlobal(event.globalPosition()).x() >= link.left() else None
+
+    def _paint_left(self, painter: QPainter) -> None:
+        for row, block, area in self.visible_rows():
+            area.setWidth(self.left.width())
+            self._paint_band(painter, row, area)
+            self.columns.paint_left(painter, row, _first_line(block, area))
+
+    def _paint_right(self, painter: QPainter) -> None:
+        text_start = self.viewport().x() + self.contentOffset().x() - self.right.x()
+        for row, block, area in self.visible_rows():
+            area.setWidth(self.right.width())
+            if self.is_wrapped:
+                self._paint_band(painter, row, area)
+            text_end = text_start + block.layout().lineAt(0).naturalTextWidth()
+            self.columns.paint_right(painter, row, _first_line(block, area), text_end)
+
+    def _paint_band(self, painter: QPainter, row: ShownRow, area: QRectF) -> None:
+        if (band := self.columns.band(row)) is not None:
+            painter.fillRect(area, colour(band))
+
     def paintEvent(self, event: QPaintEvent) -> None:
         with Painter(self.viewport()) as painter:
             for row, block, area in self.visible_rows():
-                if (band := self.columns.band(row)) is not None:
-                    painter.fillRect(area, colour(band))
+                self._paint_band(painter, row, area)
                 for found in self._highlights(block):
                     painter.fillRect(
                         found.translated(self.contentOffset().x(), area.top() + ROW_SPACING / 2),
@@ -136,14 +167,12 @@ class OutputView(OutputText):
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         super().mouseMoveEvent(event)
-        row = self.row_at(event.position().y())
-        self.viewport().setCursor(Qt.CursorShape.PointingHandCursor if row is not None and row.can_fold else Qt.CursorShape.IBeamCursor)
+        self.viewport().setCursor(Qt.CursorShape.PointingHandCursor if self.is_clickable(event) else Qt.CursorShape.IBeamCursor)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         super().mouseReleaseEvent(event)
-        row = self.row_at(event.position().y())
-        if event.button() == Qt.MouseButton.LeftButton and row is not None and row.can_fold and not self.textCursor().hasSelection():
-            self.fold_toggled.emit(row)
+        if not self.textCursor().hasSelection():
+            self.take_click(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Space folds and unfolds. Enter shows the row's record, or else does the same."""
@@ -177,9 +206,13 @@ class OutputView(OutputText):
     def _row_at_cursor(self) -> ShownRow | None:
         return self.rows[self.textCursor().blockNumber()] if self.rows else None
 
-    def _update_margins(self, _area: QRect, _scrolled: int) -> None:
+    def _update_margins(self) -> None:
         self.left.update()
         self.right.update()
+
+
+def _first_line(block: QTextBlock, area: QRectF) -> QRectF:
+    return QRectF(area.left(), area.top(), area.width(), block.layout().lineAt(0).height() + ROW_SPACING)
 
 
 def occurrences(text: str, searched: str) -> Iterator[int]:

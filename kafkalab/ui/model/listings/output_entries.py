@@ -63,8 +63,11 @@ class Message:
     def is_continued_by(self, row: OutputRow, traces: StackTraces) -> bool:
         if row.source != self.rows[0].source or row.source == "mark" or len(self.rows) >= ENTRY_LINES_MAX:
             return False
+        is_recent = row.at_ms - self.rows[-1].at_ms <= SAME_MOMENT_MS
+        if self.log is not None and not self.text.strip():
+            # The message starts with a line break.
+            return is_recent and parse_log_line(row.text) is None
         if not row.text[:1].strip():
-            is_recent = row.at_ms - self.rows[-1].at_ms <= SAME_MOMENT_MS
             takes_details = self.log is not None or self.is_exception or self.is_config_dump
             return (is_recent and takes_details) or (row.is_exception and bool(self.text.strip()))
         if not (row.is_exception and self.is_exception) or parse_log_line(row.text) is not None:

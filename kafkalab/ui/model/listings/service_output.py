@@ -159,14 +159,14 @@ def _unfolded_rows(entry: OutputEntry, messages: Sequence[Message]) -> list[Show
 
 def _summary(entry: OutputEntry) -> str:
     message = entry.first
-    text = message.text
+    text = message.text.strip() or next((line for line in message.details if any(map(str.isalnum, line))), "")
     if message.is_config_dump:
-        text = text.rstrip().removesuffix(":")
+        text = text.removesuffix(":")
     elif message.details and (exception := message.exception) is not None:
         if message.log is None:
             text = exception.headline
         elif exception.short_type not in text:
             text = f"{text} · {exception.headline}"
     if message.details:
-        text = f"{text.rstrip()} ({trn('{n} line', '{n} lines', len(message.details) + 1)})"
+        text = f"{text} ({trn('{n} line', '{n} lines', len(message.details) + 1)})"
     return f"{text}  × {format_count(len(entry.messages))}" if len(entry.messages) > 1 else text
