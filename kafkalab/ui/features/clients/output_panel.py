@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt
+from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, QTimer
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
@@ -49,7 +49,9 @@ class OutputPanel(StageView):
         self._colour_indexes: dict[str, int] = {}  # keyed by label
         self._output = MergedOutput()
         self._starts_over = True
-        self._is_held = False
+        self._is_held = False  # new output would remove the rows that the user has scrolled to
+        self._catching_up = QTimer(self, singleShot=True, interval=0)
+        self._catching_up.timeout.connect(self._refresh_when_seen)
         self._columns = OutputColumns(shows_services=shows_services, can_show=self._has_partition)
         self.view = OutputView(self._columns)
         self.search = OutputSearch(self.view, self)
@@ -104,11 +106,14 @@ class OutputPanel(StageView):
         self._show_services(services)
         run_ids = [run_id for run_id, service in services.items() if not self._names or service.names & self._names]
         has_changed = self._output.update(self._context.cluster, run_ids)
+        if self._output.is_behind:
+            self._catching_up.start()
+            return
         if self._starts_over:
             self._starts_over = False
             self._is_held = False
             self.view.replace_rows(self._rows())
-        elif has_changed or self._is_held:
+        elif (has_changed and not self._is_held) or (self._is_held and self.view.is_at_end):
             self._is_held = not self.view.continue_rows(self._rows())
         else:
             return
@@ -119,6 +124,8 @@ class OutputPanel(StageView):
         self.search.field.clear()
         self.levels.setCurrentIndex(0)
         self.refresh()
+        while self._output.is_behind:
+            self.refresh()
         if rows := self.view.rows:
             later = [number for number, row in enumerate(rows) if row.entry.messages[-1].rows[-1].at_ms >= at_ms] or [len(rows) - 1]
             self.view.select(later[0], 0, 0)

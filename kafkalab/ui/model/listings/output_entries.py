@@ -103,7 +103,10 @@ class OutputEntry:
     @cached_property
     def searchable(self) -> str:
         """The printed text and the messages, which differ in JSON, in lower case."""
-        return lowered("\n".join([self.first.text, *self.first.details, *(row.text for row in self.rows)]))
+        first = self.first
+        if self.line_count == 1 and first.text in first.rows[0].text and not (first.log and first.log.details):
+            return lowered(first.rows[0].text)
+        return lowered("\n".join([first.text, *first.details, *(row.text for row in self.rows)]))
 
     def is_repeated_by(self, message: Message) -> bool:
         has_room = self.line_count + len(message.rows) <= ENTRY_LINES_MAX and message.rows[0].at_ms - self.at_ms <= REPEATS_MS_MAX
@@ -122,7 +125,9 @@ class RunEntries:
         self._next_number = 0
         self._event_starts: deque[int] = deque()  # the number of each kept event's first row
 
-    def update(self) -> None:
+    def update(self) -> int:
+        """Return the number of new rows."""
+        number_before = self._next_number
         events = self.output.events
         new_events = list(islice(events, max(0, len(events) - (self.output.added - self._read_events)), None))
         if self.output.added - self._read_events > len(events):
@@ -140,6 +145,7 @@ class RunEntries:
             self._next_number = first_number + len(rows)
             self._add(_messages(self._traces.marked(rows), first_number, self._traces))
         self._drop_old()
+        return self._next_number - number_before
 
     def _reopen(self, since_ms: float) -> list[OutputRow]:
         """Remove the entries that may change, and return their rows.

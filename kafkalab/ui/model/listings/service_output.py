@@ -17,6 +17,8 @@ from kafkalab.ui.model.listings.output import OutputRow
 from kafkalab.ui.model.listings.output_entries import Message, OutputEntry, RunEntries, lowered
 from kafkalab.ui.theme.formats import format_count
 
+LINES_PER_UPDATE: Final = 1_500
+"""An update starts no further run after this many lines. Reading the whole output of many runs at once would stall the window."""
 FOLDED: Final = "▸ "
 UNFOLDED: Final = "▾ "
 INDENT: Final = "  "
@@ -71,24 +73,32 @@ class MergedOutput:
         self._runs: dict[str, RunEntries] = {}
         self._unfolded: set[RowKey] = set()
         self._version: object = None
+        self.is_behind = False
+        """Whether the last update has left runs for the next one."""
 
     @property
     def has_lines(self) -> bool:
         return any(not entry.is_mark for run in self._runs.values() for entry in run.entries)
 
     def update(self, cluster: ClusterModel, run_ids: Collection[str]) -> bool:
-        """Read the new output of these runs, and return whether anything has changed."""
+        """Read the new output of these runs, or a part of it, and return whether anything has changed."""
         outputs = {run_id: cluster.runs.outputs[run_id] for run_id in run_ids if run_id in cluster.runs.outputs}
         version = [(output, output.added, len(output.events)) for output in outputs.values()]
         if version == self._version:
             return False
-        self._version = version
         self._runs = {run_id: run for run_id, run in self._runs.items() if run.output is outputs.get(run_id)}
         self._unfolded = {key for key in self._unfolded if key[0] in self._runs}
+        self._version = None
+        self.is_behind = True
+        read_count = 0
         for run_id, output in outputs.items():
+            if read_count >= LINES_PER_UPDATE:
+                return True
             if run_id not in self._runs:
                 self._runs[run_id] = RunEntries(run_id, output)
-            self._runs[run_id].update()
+            read_count += self._runs[run_id].update()
+        self._version = version
+        self.is_behind = False
         return True
 
     def toggle(self, key: RowKey) -> None:
