@@ -48,7 +48,7 @@ _CLOCK: Final = re.compile(r"(?<!\d)\d\d:\d\d:\d\d")
 _TIME: Final = r"(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z| ?[+-]\d\d:?\d\d)?"
 _GAP: Final = r"(?: ++[-|] ++|: *+| ++)"
 _THREAD: Final = r"\[.{0,200}?\]"
-_NAME: Final = r"[A-Za-z_][\w.$-]{0,200}+"
+_NAME: Final = r"[^\W\d][\w.$-]{0,200}+"
 _UP_TO_LEVEL: Final = re.compile(
     rf"(?:\[?(?P<time>{_TIME})\]?{_GAP}(?:{_THREAD} ++|(?P<logger>{_NAME}){_GAP})??|(?:\d++ )?{_THREAD} ++)??"
     rf"(?:(?P<level>{LEVELS})(?=[ :]|$)|\[ ?(?P<bracketed>(?i:{LEVELS})) *+\])"

@@ -1,4 +1,4 @@
-"""Fuzzes the reader of exceptions in a program's output."""
+"""Fuzzes the readers of exceptions and log lines in a program's output."""
 
 from __future__ import annotations
 
@@ -6,9 +6,11 @@ import random
 
 import pytest
 
+from kafkalab.analysis.output.log_formats import local_clock, parse_log_line
 from kafkalab.analysis.output.trace import MESSAGE_LENGTH_MAX, TEXT_LENGTH_MAX, TYPE_LENGTH_MAX
 from tests.support.fuzzing import RUNS, fuzz, mutated_text
 from tests.support.printed_traces import SAMPLES, exceptions_in
+from tests.unit.analysis.output.test_log_formats import LINES
 
 
 class NothingFound(Exception):
@@ -42,3 +44,17 @@ def test_mixed_lines_are_read_within_the_limits(seed: int, multiplier: int) -> N
         return "\n".join(line for part in parts for line in part * rng.choice((1, 1, 1, 1, 30)))
 
     fuzz(read, [mixture() for _ in range(300 * multiplier)], NothingFound)
+
+
+def split(text: str) -> None:
+    line = parse_log_line(text)
+    if line is None:
+        raise NothingFound("The format is unknown.")
+    assert len(local_clock(line.time)) in (0, len("12:00:05"))
+
+
+@pytest.mark.parametrize(("seed", "multiplier"), RUNS)
+def test_mutated_log_line_is_split_or_left_alone(seed: int, multiplier: int) -> None:
+    rng = random.Random(seed)
+    texts = [text for text, _, _ in LINES.values()]
+    fuzz(split, [mutated_text(rng, rng.choice(texts)) for _ in range(3_000 * multiplier)], NothingFound)
