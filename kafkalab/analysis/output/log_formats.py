@@ -48,7 +48,7 @@ _CLOCK: Final = re.compile(r"(?<!\d)\d\d:\d\d:\d\d")
 _TIME: Final = r"(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z| ?[+-]\d\d:?\d\d)?"
 _GAP: Final = r"(?: ++[-|] ++|: *+| ++)"
 _THREAD: Final = r"\[.{0,200}?\]"
-_NAME: Final = r"[A-Za-z_][\w.$-]{0,200}+"
+_NAME: Final = r"[^\W\d][\w.$-]{0,200}+"
 _UP_TO_LEVEL: Final = re.compile(
     rf"(?:\[?(?P<time>{_TIME})\]?{_GAP}(?:{_THREAD} ++|(?P<logger>{_NAME}){_GAP})??|(?:\d++ )?{_THREAD} ++)??"
     rf"(?:(?P<level>{LEVELS})(?=[ :]|$)|\[ ?(?P<bracketed>(?i:{LEVELS})) *+\])"
@@ -66,7 +66,10 @@ _AFTER_LEVEL: Final = tuple(
 _ONLY_GAP: Final = re.compile(rf"{_GAP}?")
 _TRAILING_LOGGER: Final = re.compile(r" \(((?:[a-z]\w*+\.)++[A-Z][\w$]*+)(?::\d++)?\)$")
 _LIBRDKAFKA: Final = re.compile(r"%([0-7])\|(\d++\.\d++)\|\w++\|([^|]*+)\| (?:\[thrd:[^ ]*\]: )?")
-_CLIENT_CONTEXT: Final = re.compile(r"\[(?:Consumer|Producer|AdminClient|ShareConsumer) (?:instanceId|clientId)=[^\]]*+\] ")
+_CLIENT_CONTEXT: Final = re.compile(
+    r"(?:\[(?:Consumer|Producer|AdminClient|ShareConsumer) (?:instanceId|clientId)=|stream-(?:thread|client) \[)[^\]]*+\] "
+)
+"""What Kafka's Java clients put before each of their messages."""
 
 _TIME_KEYS: Final = ("timestamp", "time", "ts", "asctime", "t", "timemillis", "instant")
 _LOGGER_KEYS: Final = ("loggername", "logger", "loglogger", "name", "category", "sourcecontext")

@@ -63,8 +63,11 @@ class Message:
     def is_continued_by(self, row: OutputRow, traces: StackTraces) -> bool:
         if row.source != self.rows[0].source or row.source == "mark" or len(self.rows) >= ENTRY_LINES_MAX:
             return False
+        is_recent = row.at_ms - self.rows[-1].at_ms <= SAME_MOMENT_MS
+        if self.log is not None and not self.text.strip():
+            # The message starts with a line break.
+            return is_recent and parse_log_line(row.text) is None
         if not row.text[:1].strip():
-            is_recent = row.at_ms - self.rows[-1].at_ms <= SAME_MOMENT_MS
             takes_details = self.log is not None or self.is_exception or self.is_config_dump
             return (is_recent and takes_details) or (row.is_exception and bool(self.text.strip()))
         if not (row.is_exception and self.is_exception) or parse_log_line(row.text) is not None:
@@ -100,7 +103,10 @@ class OutputEntry:
     @cached_property
     def searchable(self) -> str:
         """The printed text and the messages, which differ in JSON, in lower case."""
-        return lowered("\n".join([self.first.text, *self.first.details, *(row.text for row in self.rows)]))
+        first = self.first
+        if self.line_count == 1 and first.text in first.rows[0].text and not (first.log and first.log.details):
+            return lowered(first.rows[0].text)
+        return lowered("\n".join([first.text, *first.details, *(row.text for row in self.rows)]))
 
     def is_repeated_by(self, message: Message) -> bool:
         has_room = self.line_count + len(message.rows) <= ENTRY_LINES_MAX and message.rows[0].at_ms - self.at_ms <= REPEATS_MS_MAX
@@ -119,7 +125,9 @@ class RunEntries:
         self._next_number = 0
         self._event_starts: deque[int] = deque()  # the number of each kept event's first row
 
-    def update(self) -> None:
+    def update(self) -> int:
+        """Return the number of new rows."""
+        number_before = self._next_number
         events = self.output.events
         new_events = list(islice(events, max(0, len(events) - (self.output.added - self._read_events)), None))
         if self.output.added - self._read_events > len(events):
@@ -137,6 +145,7 @@ class RunEntries:
             self._next_number = first_number + len(rows)
             self._add(_messages(self._traces.marked(rows), first_number, self._traces))
         self._drop_old()
+        return self._next_number - number_before
 
     def _reopen(self, since_ms: float) -> list[OutputRow]:
         """Remove the entries that may change, and return their rows.
