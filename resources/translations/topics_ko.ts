@@ -807,6 +807,10 @@
   <context>
     <name>kafkalab/ui/features/topics/rows.py</name>
     <message>
+      <source>dated {ago}</source>
+      <translation>타임스탬프 {ago}</translation>
+    </message>
+    <message>
       <source>compacted</source>
       <translation>컴팩션됨</translation>
     </message>
@@ -863,8 +867,8 @@
       <translation>마지막 쓰기</translation>
     </message>
     <message>
-      <source>Based on the timestamp of the newest record</source>
-      <translation>최신 레코드의 타임스탬프 기준</translation>
+      <source>When a broker last stored a record. If that is unknown, “dated” gives the newest record's timestamp.</source>
+      <translation>브로커가 마지막으로 레코드를 저장한 시각입니다. 알 수 없으면 최신 레코드의 타임스탬프를 “타임스탬프”로 표시합니다.</translation>
     </message>
   </context>
   <context>

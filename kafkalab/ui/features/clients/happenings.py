@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.analysis.output.messages import message_of
+from kafkalab.analysis.output.log_formats import Level, parse_log_line
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary
 from kafkalab.engine.telemetry.findings import Finding
@@ -78,7 +78,13 @@ def with_output(events: Sequence[TimelineRow], cluster: ClusterModel, applicatio
 
 def _printed_line(at_ms: float, text: str) -> TimelineRow:
     """Show a line's message. The whole line is the row's detail."""
-    message = message_of(text)
+    line = parse_log_line(text)
+    if line is None:
+        message = text
+    elif line.level is not None and line.level >= Level.WARN:
+        message = f"{line.level.name} {line.message}"
+    else:
+        message = line.message
     detail = "" if message == text else text[:DETAIL_CHARACTERS_MAX]
     return _row(at_ms, "", message[:CHARACTERS_MAX].expandtabs(4), detail=detail, is_printed=True)
 
