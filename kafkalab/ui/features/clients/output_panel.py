@@ -231,6 +231,7 @@ class OutputPanel(StageView):
     def _set_as_printed(self, is_as_printed: bool) -> None:
         self.as_printed.setText(tr("Show as columns") if is_as_printed else tr("Show as printed"))
         self._columns.is_as_printed = is_as_printed
+        self.view.clear_selection()
         self.view.fit_columns()
         self._rearrange()
 

@@ -7,7 +7,7 @@ from itertools import groupby
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QRectF, Qt
-from PySide6.QtGui import QResizeEvent, QTextBlock, QTextCharFormat, QTextCursor, QTextDocument
+from PySide6.QtGui import QResizeEvent, QTextBlock, QTextCharFormat, QTextCursor, QTextDocument, QTextOption
 from PySide6.QtWidgets import QPlainTextDocumentLayout, QPlainTextEdit
 
 from kafkalab.ui.model.listings.service_output import RowKey, ShownRow
@@ -55,6 +55,8 @@ class OutputText(QPlainTextEdit):
         self.setUndoRedoEnabled(False)
         self.setTabChangesFocus(True)
         self.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)
+        # Wrapping at spaces would leave the "at" of each Java frame on a line of its own.
+        self.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
         self.setProperty("role", "bare")
         self.setProperty("face", "mono")
 
@@ -125,6 +127,13 @@ class OutputText(QPlainTextEdit):
         cursor.setPosition(block.position() + utf16_length(text[:end]), QTextCursor.MoveMode.KeepAnchor)
         self.setTextCursor(cursor)
         self.centerCursor()
+
+    def clear_selection(self) -> None:
+        if (cursor := self.textCursor()).hasSelection():
+            top = self.verticalScrollBar().value()
+            cursor.movePosition(QTextCursor.MoveOperation.StartOfBlock)
+            self.setTextCursor(cursor)
+            self.verticalScrollBar().setValue(top)
 
     def show_below(self, key: RowKey) -> None:
         """If a row is at the lower edge, scroll so that the rows after it are in sight."""

@@ -180,3 +180,9 @@ def test_it_rewinds(shown):
     shown.print("later")
     shown.context.player.show_event(at_ms)
     assert shown.lines[-1] == "earlier"
+
+
+def test_a_selection_does_not_move_to_other_text_in_the_original_line(shown):
+    shown.view.select(0, 3, 9)
+    click(shown.panel.as_printed)
+    assert not shown.view.textCursor().hasSelection()
