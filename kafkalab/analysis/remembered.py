@@ -58,6 +58,8 @@ class RememberedCrash:
     run: Run
     lines: tuple[OutputLine, ...] = field(default=(), repr=False)
     exception: PrintedException | None = field(default=None, repr=False)
+    exception_ms: float = 0.0
+    """When the exception's first line was read."""
 
 
 @dataclass(frozen=True, slots=True)

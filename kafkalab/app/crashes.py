@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from collections import deque
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
@@ -25,23 +26,24 @@ def crashes_of(cluster: ClusterModel) -> Iterator[RememberedCrash]:
         if run is None or not run.command or not has_crashed(application):
             continue
         output = cluster.runs.outputs.get(run.id) or RunOutput()
+        printed = last_exception(cluster, run)
         yield RememberedCrash(
             # Its process ids may belong to other programs by then.
             run=replace(run, name=application.name, pids=(), can_restart=False),
-            lines=_last_lines(output.lines),
-            exception=last_exception(cluster, run),
+            lines=_last_lines([line for line in output.lines[-LINES_MAX:] if line.at_ms >= run.started_ms]),
+            exception=None if printed is None else printed.exception,
+            exception_ms=0.0 if printed is None else printed.at_ms,
         )
 
 
 def report_of(crash: RememberedCrash) -> RunReport:
     """Return the report that the program's runner would have sent last."""
-    run = crash.run
-    exceptions = () if crash.exception is None else (ReportedException(run.ended_ms or run.started_ms, crash.exception),)
-    return RunReport(secrets.token_hex(8), 0, run, crash.lines, exceptions, is_last=True)
+    exceptions = () if crash.exception is None else (ReportedException(crash.exception_ms, crash.exception),)
+    return RunReport(secrets.token_hex(8), 0, crash.run, crash.lines, exceptions, is_last=True)
 
 
 def _last_lines(lines: list[OutputLine]) -> tuple[OutputLine, ...]:
-    kept = lines[-LINES_MAX:]
+    kept = deque(lines)
     while sum(len(line.text) for line in kept) > CHARACTERS_MAX:
-        del kept[0]
+        kept.popleft()
     return tuple(kept)

@@ -35,15 +35,17 @@ def procfile_of(commands: Sequence[RememberedRun], labels: Mapping[str, str], di
     left_out: set[str] = set()
     for spec in commands:
         assignments = []
-        for name, value in spec.variables:
-            if _ADDRESS.fullmatch(value) and _SHELL_NAME.fullmatch(name):
-                assignments.append(f"{name}={_word(value)}")
+        for variable, value in spec.variables:
+            if _ADDRESS.fullmatch(value) and _SHELL_NAME.fullmatch(variable):
+                assignments.append(f"{variable}={_word(value)}")
             else:
-                left_out.add(name)
+                left_out.add(variable)
         line = " ".join([*assignments, shell_line_of(spec.command) or _command_line(spec, directory)])
         if (place := _relative(spec.directory, directory)) != ".":
             line = f"cd {_word(place)} && {line}"
-        lines[_free_name(spec.name or labels.get(spec.application, spec.application), lines)] = line
+        is_release = spec.name == RELEASE and shell_line_of(spec.command) is not None
+        name = RELEASE if is_release else _free_name(spec.name or labels.get(spec.application, spec.application), lines)
+        lines[name] = line
     return WrittenProcfile("".join(f"{name}: {line}\n" for name, line in lines.items()), tuple(sorted(left_out)))
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
@@ -92,8 +92,11 @@ class Launcher(QObject):
             self.saved.remove(saved)
         self.changed.emit()
 
-    def set_procfile(self, procfile: Procfile | None) -> None:
-        """Take the services of a Procfile. A service whose line has changed keeps running until it is started again."""
+    def set_procfile(self, procfile: Procfile | None, *, kept: Collection[SavedRun] = ()) -> None:
+        """Take the services of a Procfile. A service whose line has changed keeps running until it is started again.
+
+        :param kept: the services that stay even if the file no longer has them.
+        """
         self.procfile = procfile
         services = {service.name: service for service in procfile.commands} if procfile is not None else {}
         known = {saved.service.name: saved for saved in self.saved if saved.service is not None}
@@ -105,7 +108,7 @@ class Launcher(QObject):
                 known[name].service = service
             else:
                 self.saved.append(SavedRun(spec, service=service))
-        self.remove(saved for name, saved in known.items() if name not in services)
+        self.remove(saved for name, saved in known.items() if name not in services and saved not in kept)
         self.procfile_changed.emit()
 
     def rename(self, saved: SavedRun, application: str) -> None:

@@ -15,7 +15,7 @@ from kafkalab.analysis.applications.evidence.relevance import AUTO_COMMIT_MS, st
 from kafkalab.analysis.applications.evidence.runs import TrackedRun
 from kafkalab.analysis.applications.failures import note_given_up
 from kafkalab.analysis.applications.lifecycle import KnownApplications
-from kafkalab.analysis.applications.links import Link
+from kafkalab.analysis.applications.links import Link, Match
 from kafkalab.analysis.applications.services import assign_services
 from kafkalab.analysis.applications.state import Instance, SeenException, entry
 from kafkalab.analysis.dead_letters import Origin
@@ -154,7 +154,8 @@ class ExceptionTracker:
         is_stand_in = main is tracked.stand_in
         for event in output.unclaimed:
             if not is_stand_in or output.shown_unclaimed is None or event.at_ms > output.shown_unclaimed.at_ms:
-                _count(main, event, Link())
+                held = event.exception.held_record
+                _count(main, event, Link(match=None if held is None else Match("variable", (held,))))
         output.shown_unclaimed = output.unclaimed[-1]
         if not is_stand_in:
             output.unclaimed.clear()

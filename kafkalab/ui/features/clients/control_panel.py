@@ -33,6 +33,7 @@ class ControlPanel(QWidget, Generic[Row]):
         self._context = context
         self._application_of = application_of
         self._is_moved = False
+        self._shown_names: set[str] = set()
         self.panel = panel
         self.output = OutputPanel(context)
         self._splitter = splitter(Qt.Orientation.Vertical, (card(panel), 0), (self.output, 1))
@@ -49,14 +50,21 @@ class ControlPanel(QWidget, Generic[Row]):
         super().resizeEvent(event)
         self._fit()
 
-    def _chosen(self) -> list[Application]:
+    def _selected(self) -> list[Application]:
         indexes = self.panel.table.selectionModel().selectedRows()
-        if len(indexes) < 2 or not self.isVisible():
-            return []
         return [self._application_of(self.panel.model.rows[index.row()]) for index in indexes]
 
+    def _chosen(self) -> list[Application]:
+        selected = self._selected()
+        return selected if len(selected) > 1 and self.isVisible() else []
+
     def _take_selection(self) -> None:
-        self.output.set_services([application.name for application in self._chosen()])
+        """Show the output of the rows that the user selects here. A row that was selected on another page does not hide the others."""
+        selected = self._selected() if self.panel.table.hasFocus() else self._chosen()
+        names = {application.name for application in selected}
+        if names != self._shown_names:
+            self._shown_names = names
+            self.output.set_services(names)
         self._context.registry.refresh()
 
     def _note_move(self) -> None:

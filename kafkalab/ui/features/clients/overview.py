@@ -223,6 +223,12 @@ class ApplicationsTable(RosterPage):
             words = f"{mark.sign.glyph} {mark.label}"
         if not self._context.hides_diagnoses and (cause := crash_cause(cluster, first)):
             words = f"{words}: {cause}"
+        controls = self._context.services.command_panel(first)
+        if controls.is_starting:
+            status = ShownStatus(Sign("○", tr("starting"), Tone.MUTED), "")
+            words = status.sign.text
+        elif first.run is not None and first.run.state == "stopped" and not first.is_running and not status.sign.is_problem:
+            words = f"{status.sign.glyph} {tr('stopped by the user')}"
         recent = _total_series([recent_lag(member, cluster.now_ms) for member in current])
         return _Row(
             link=link,
@@ -232,5 +238,5 @@ class ApplicationsTable(RosterPage):
             lag=row_lag(cluster, members),
             recent_lag=recent,
             trend=trend_per_minute(recent) if first.is_running else None,
-            controls=self._context.services.command_panel(first),
+            controls=controls,
         )

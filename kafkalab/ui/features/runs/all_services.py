@@ -28,6 +28,7 @@ class AllServices(QObject):
         """The applications to start once the release command has succeeded. None unless it is running."""
         self._since_ms = 0.0
         context.frame_changed.connect(self._follow_release)
+        controls.on_failure = self._note_failure
 
     @property
     def is_waiting(self) -> bool:
@@ -75,12 +76,18 @@ class AllServices(QObject):
         for name in names:
             self._controls.start(name, opens_page=False)
 
+    def _note_failure(self, saved: SavedRun) -> None:
+        if saved is self._release():
+            self._waiting = None
+
     def _follow_release(self, changes: ChangeSet) -> None:
         names = self._waiting
         if names is None or Part.RUNS not in changes:
             return
         release = self._release()
         run = None if release is None else self._context.player.history.live.runs.by_id.get(release.run_id)
+        if release is None:
+            self._waiting = None
         if run is None or run.started_ms < self._since_ms or run.is_running:
             return
         self._waiting = None

@@ -42,7 +42,7 @@ def _command_panel(controls: Controls, application: Application) -> CommandPanel
     commands = [saved.spec.command for saved in programs.commands] or [run.command for run in programs.runs[-1:] if run.command]
     text = " · ".join(dict.fromkeys(map(command_text, commands))) or ", ".join(run.container for run in programs.runs if run.container)
     if programs.is_busy:
-        return CommandPanel(text)
+        return CommandPanel(text, is_starting=any(saved.is_starting for saved in programs.commands))
     if programs.stoppable:
         stop = CommandButton(tr("Stop"), partial(controls.stop, application))
         return CommandPanel(text, [stop, CommandButton(tr("Restart"), partial(controls.restart, application))])

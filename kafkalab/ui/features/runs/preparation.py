@@ -19,7 +19,7 @@ class Prepared(NamedTuple):
 def prepare(saved: SavedRun, procfile: Procfile | None) -> Prepared:
     """Return the environment for a command's next start.
 
-    :raises ProcfileError: if the Procfile or its ``.env`` has become invalid.
+    :raises ProcfileError: if the Procfile or its ``.env`` has become invalid, or the service was deleted from it.
     """
     from kafkalab.lab.processes.virtual_environment import in_project
     from kafkalab.lab.project.environment import service_environment
@@ -30,5 +30,6 @@ def prepare(saved: SavedRun, procfile: Procfile | None) -> Prepared:
     if saved.service is None or procfile is None:
         return Prepared(in_project(user_environment(), saved.spec.directory), {})
     current = read_procfile(procfile.path)
+    current.select([saved.service.name])
     inherited, templates = service_environment(current, saved.service.name, user_environment())
     return Prepared(inherited, templates, current)

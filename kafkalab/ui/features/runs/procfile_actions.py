@@ -44,9 +44,8 @@ def add_procfile_actions(context: WindowContext) -> None:
             ask_for_place,
             menu="File",
             order=11,
-            on=[CLIENTS],
             tip=tr("Writes the commands from Run… to a file that kafkalab up starts, and that you can share"),
-            why_not=lambda: "" if _added_commands(context) else tr("Run a program first."),
+            why_not=lambda: "" if _commands(context) else tr("Run a program first."),
             is_offered=context.manages_cluster,
         ),
     )
@@ -85,7 +84,7 @@ def _write(context: WindowContext, path: Path) -> None:
     from kafkalab.lab.project.writing import procfile_of
 
     labels = {name: application.label for name, application in context.cluster.applications.items()}
-    written = procfile_of(_added_commands(context), labels, path.parent)
+    written = procfile_of(_commands(context), labels, path.parent)
     try:
         replace_file(path, written.text.encode(errors="replace"))
     except OSError as error:
@@ -98,12 +97,12 @@ def _write(context: WindowContext, path: Path) -> None:
     context.tell(" ".join(sentences))
 
 
-def _added_commands(context: WindowContext) -> list[RememberedRun]:
-    return [saved.spec for saved in context.services.launcher.saved if saved.service is None and saved.is_approved and not saved.is_log]
+def _commands(context: WindowContext) -> list[RememberedRun]:
+    return [saved.spec for saved in context.services.launcher.saved if saved.is_approved and not saved.is_log]
 
 
 def _common_directory(context: WindowContext) -> Path:
-    directories = [spec.directory for spec in _added_commands(context)]
+    directories = [spec.directory for spec in _commands(context)]
     try:
         return Path(os.path.commonpath(directories))
     except ValueError:  # They are on different drives.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, PrintedException
+from kafkalab.engine.telemetry.evidence import ExceptionPrinted
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
@@ -34,19 +34,23 @@ def has_crashed(application: Application) -> bool:
     return can_start(latest) and latest.state == "exited" and latest.exit_status != 0
 
 
-def last_exception(cluster: ClusterModel, run: Run) -> PrintedException | None:
+def last_exception(cluster: ClusterModel, run: Run) -> ExceptionPrinted | None:
     """Return the latest exception that a program has printed since it was last started."""
     output = cluster.runs.outputs.get(run.id)
     printed = (event for event in reversed(output.events if output else ()) if isinstance(event, ExceptionPrinted))
-    return next((event.exception for event in printed if event.at_ms >= run.started_ms), None)
+    return next((event for event in printed if event.at_ms >= run.started_ms), None)
 
 
 def crash_cause(cluster: ClusterModel, application: Application) -> str:
     """Return the type and the place of a crashed application's exception, such as ``KeyError at billing.py:42``."""
     run = application.run
-    exception = last_exception(cluster, run) if run is not None and has_crashed(application) else None
-    if exception is None or exception.location is None:
-        return "" if exception is None else exception.short_type
+    event = last_exception(cluster, run) if run is not None and has_crashed(application) else None
+    if event is None:
+        return ""
+    exception = event.exception
+    if exception.location is None:
+        # Without a stack trace, the type is only "error".
+        return exception.short_type if exception.language else exception.message.partition("\n")[0]
     return tr("{exception} at {place}").format(exception=exception.short_type, place=exception.location)
 
 

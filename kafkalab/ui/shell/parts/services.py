@@ -85,6 +85,7 @@ class CommandPanel(NamedTuple):
 
     command: str = ""
     buttons: Sequence[CommandButton] = ()
+    is_starting: bool = False
 
 
 class Services:

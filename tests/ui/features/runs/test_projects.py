@@ -34,6 +34,19 @@ open(name + ".ran", "w").close()
 while name != "release":
     time.sleep(0.1)
 """
+CONSUMER = """
+import os
+from confluent_kafka import Consumer, Producer, TopicPartition
+
+config = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+producer = Producer(config)
+producer.produce("orders", "0", partition=0)
+producer.flush()
+consumer = Consumer(config | {"group.id": "billing"})
+consumer.assign([TopicPartition("orders", 0, 0)])
+message = consumer.poll()
+print(1 / int(message.value()))
+"""
 SERVICES = ("billing", "mailer", "shipping")
 
 
@@ -182,3 +195,50 @@ def test_a_named_command_is_saved_as_a_procfile_after_asking(shop):
         assert path.read_text(encoding="utf-8") == "invoices: python service.py billing\n"
 
     use(shop, script, opens_project=False)
+
+
+def test_start_all_works_again_after_a_mistake_in_the_procfile(shop):
+    path = shop / "Procfile"
+    text = path.read_text(encoding="utf-8")
+
+    def script(user):
+        yield lambda: not user.why_not("runs.start_all")
+        path.write_text(text + "oops\n", encoding="utf-8")
+        user.trigger("runs.start_all")
+        yield lambda: "line 5" in user.banner
+        assert user.session.window.registry["runs.start_all"].isEnabled()
+        path.write_text(text.replace("python service.py mailer", "pyton mailer.py"), encoding="utf-8")
+        user.trigger("runs.start_all")
+        yield lambda: running(user) == {"billing", "shipping"}
+        yield lambda: "pyton" in (cause(user, "mailer") or "")
+        assert "line 5" not in user.banner
+
+    use(shop, script)
+
+
+def test_a_service_that_is_deleted_from_the_procfile_keeps_running(shop):
+    def script(user):
+        yield lambda: running(user) == set(SERVICES)
+        (shop / "Procfile").write_text("billing: python service.py billing again\n", encoding="utf-8")
+        yield from click(user, "billing", "Restart")
+        yield lambda: "this is billing again" in printed(user)
+        assert running(user) == set(SERVICES)
+        yield from click(user, "mailer", "Restart")
+        yield lambda: "no service named mailer" in user.banner
+
+    use(shop, script, SERVICES)
+
+
+def test_a_remembered_crash_has_its_record(shop):
+    (shop / "billing.py").write_text(CONSUMER, encoding="utf-8")
+    (shop / "Procfile").write_text("billing: python billing.py\n", encoding="utf-8")
+
+    def records(user):
+        application = user.session.cluster.applications.get("billing")
+        return [each.record for each in application.summary.exceptions] if application and application.summary else []
+
+    def script(user):
+        yield lambda: records(user) == [("orders", 0, 0)]
+
+    use(shop, script, ("billing",))
+    use(shop, script)

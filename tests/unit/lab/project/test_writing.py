@@ -53,3 +53,8 @@ def test_every_name_is_valid_and_used_once(tmp_path):
     (tmp_path / "Procfile").write_text(procfile_of(commands, labels, tmp_path).text, encoding="utf-8")
     names = [service.name for service in read_procfile(tmp_path).services]
     assert names == ["manage-billing", "manage-billing-2", "release-2", "service"]
+
+
+def test_an_open_project_keeps_its_release_command(tmp_path):
+    spec = RememberedRun(name="release", command=shell_command("make seed"), directory=str(tmp_path))
+    assert procfile_of([spec], {}, tmp_path).text == "release: make seed\n"
