@@ -69,6 +69,8 @@ class RunClients:
 
     def add(self, start_id: str, pid: int) -> None:
         with suppress(OSError):
+            # Create no more than this, because the cluster's directory may have been deleted.
+            self._directory.parent.mkdir(exist_ok=True)
             self._directory.mkdir(exist_ok=True)
             (self._directory / f"{start_id}-{pid}").touch(exist_ok=False)
             self._forget_exited()
