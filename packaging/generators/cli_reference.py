@@ -14,7 +14,7 @@ from kafkalab.cli import commands
 from kafkalab.tools.table import TOOLS
 
 PAGE: Final = Path(__file__).parents[2] / "resources" / "manual" / "cli.md"
-CLUSTER_COMMANDS: Final = ("app", "serve", "exec", "audit", "compose up", "compose cluster")
+CLUSTER_COMMANDS: Final = ("app", "serve", "exec", "audit", "up", "compose up", "compose cluster")
 """The options that these commands share are listed once."""
 INTRODUCTION: Final = """# CLI
 

@@ -37,6 +37,7 @@ PAGE_OF = {
     "app.md": ("serve", "app"),
     "connect-a-client.md": ("serve",),
     "data-directories.md": ("dump-log", "format", "random-uuid", "serve"),
+    "start-a-whole-project.md": ("up",),
     "run-your-application.md": ("run",),
     "exceptions-and-stack-samples.md": ("run",),
     "work-with-a-debugger.md": ("serve", "run"),
