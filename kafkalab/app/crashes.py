@@ -10,6 +10,8 @@ from typing import Final
 
 from kafkalab.analysis.remembered import RememberedCrash
 from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.lab.processes.shell import shell_line_of
+from kafkalab.lab.project.procfile import Procfile
 from kafkalab.lab.runs.reports import ReportedException, RunReport
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.output import RunOutput
@@ -34,6 +36,12 @@ def crashes_of(cluster: ClusterModel) -> Iterator[RememberedCrash]:
             exception=None if printed is None else printed.exception,
             exception_ms=0.0 if printed is None else printed.at_ms,
         )
+
+
+def is_of_deleted_service(crash: RememberedCrash, procfile: Procfile | None) -> bool:
+    if procfile is None or shell_line_of(crash.run.command) is None:
+        return False
+    return all(service.name != crash.run.name for service in procfile.commands)
 
 
 def report_of(crash: RememberedCrash) -> RunReport:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
 from kafkalab.app.autosave import Autosave
-from kafkalab.app.crashes import crashes_of, report_of
+from kafkalab.app.crashes import crashes_of, is_of_deleted_service, report_of
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import folder_of
 from kafkalab.app.run_signatures import from_store, to_store
@@ -97,7 +97,8 @@ class SavedProject(Autosave[RememberedProject]):
     def _open_project(self) -> None:
         """Tell the new cluster about the last crashes, and start the services that the user has asked for."""
         host = self._session.host
-        reports = [report_of(crash) for crash in self._latest.crashes]
+        procfile = self._context.services.launcher.procfile
+        reports = [report_of(crash) for crash in self._latest.crashes if not is_of_deleted_service(crash, procfile)]
         if reports:
             self._context.jobs.start(lambda _: [host.forward("report_run", report) for report in reports], on_error=lambda error: None)
         if self._start is not None and self._start.names is not None:

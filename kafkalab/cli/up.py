@@ -33,7 +33,7 @@ def up(
     """
     from kafkalab.lab.errors import HostError
     from kafkalab.lab.processes.log_format import log_to_stderr
-    from kafkalab.lab.project.environment import environment_notices
+    from kafkalab.lab.project.environment import cluster_port, environment_notices
     from kafkalab.lab.project.procfile import ProjectStart, read_procfile
     from kafkalab.lab.saved.project_cluster import with_free_port
 
@@ -44,7 +44,8 @@ def up(
         procfile = read_procfile(file)
         services = procfile.select(names or ())
         notices = environment_notices(procfile)
-        options = _cluster_options(procfile, given, is_fresh=is_fresh)
+        port = cluster_port(procfile) if given["port"] is None else given["port"]
+        options = _cluster_options(procfile, {**given, "port": port}, is_fresh=is_fresh)
     except HostError as e:
         fail("up", str(e), EXIT_USAGE)
     warning = ""
@@ -66,12 +67,16 @@ def up(
 
 def _cluster_options(procfile: Procfile, given: Given, *, is_fresh: bool) -> ClusterOptions:
     """Return the options of the project's cluster, after deleting its data if the user has asked for that."""
+    from kafkalab.engine.log.disk.dir_lock import DirLock
     from kafkalab.lab.saved.library import default_data_dir, project_folder
     from kafkalab.lab.saved.project_cluster import delete_records
 
     if is_fresh and given["data_dir"] is not None:
         fail("up", "--fresh deletes only the directory that KafkaLab has chosen. Remove --data-dir.", EXIT_USAGE)
     folder = given["data_dir"] or project_folder(procfile.directory, default_data_dir())
+    if DirLock.holder(folder) is not None:
+        text = "this project is already running. Start a service in its window or with kafkalab ctl start-application, or close it first."
+        fail("up", text, EXIT_NO_CLUSTER)
     if is_fresh:
         # Check the options before anything is deleted.
         read_options("up", given)

@@ -881,6 +881,14 @@
       <source>All applications</source>
       <translation>모든 애플리케이션</translation>
     </message>
+    <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>stopped by the user</source>
+      <translation>사용자가 중지함</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/clients/partition_tables.py</name>

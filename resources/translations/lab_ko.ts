@@ -2835,8 +2835,8 @@
       <translation>.env의 {name} 값은 이 클러스터의 주소로 바뀝니다.</translation>
     </message>
     <message>
-      <source>PORT must be a port number, not {text!r}.</source>
-      <translation>PORT는 포트 번호여야 합니다. 현재 값: {text!r}</translation>
+      <source>{name} must be a port number, not {text!r}.</source>
+      <translation>{name} 값은 포트 번호여야 합니다. 현재 값: {text!r}</translation>
     </message>
   </context>
   <context>

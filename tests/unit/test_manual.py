@@ -37,7 +37,7 @@ PAGE_OF = {
     "app.md": ("serve", "app"),
     "connect-a-client.md": ("serve",),
     "data-directories.md": ("dump-log", "format", "random-uuid", "serve"),
-    "start-a-whole-project.md": ("up",),
+    "start-a-whole-project.md": ("up", "topics", "import"),
     "run-your-application.md": ("run",),
     "exceptions-and-stack-samples.md": ("run",),
     "work-with-a-debugger.md": ("serve", "run"),
@@ -58,6 +58,7 @@ PAGE_OF = {
 """The commands whose options each page names."""
 OPTIONS_OF_OTHER_PROGRAMS = {
     "exceptions-and-stack-samples.md": {"--goto"},
+    "start-a-whole-project.md": {"--prefix"},
     "replace-kafka-in-docker-compose.md": {
         "--build",
         "--rm",

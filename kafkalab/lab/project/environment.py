@@ -17,6 +17,8 @@ from kafkalab.lab.project.procfile import Procfile, ProcfileError
 from kafkalab.lab.runs.environment import BOOTSTRAP, DEFAULT_TEMPLATES
 
 ENV_FILE: Final = ".env"
+CLUSTER_PORT: Final = "KAFKALAB_PORT"
+PORT_MAX: Final = 65_535
 FIRST_PORT: Final = 5_000
 PORT_STEP: Final = 100
 
@@ -55,6 +57,15 @@ def environment_notices(procfile: Procfile, inherited: Mapping[str, str] = os.en
     return [text.format(name=name) for name, template in DEFAULT_TEMPLATES.items() if of_file.get(name, template) != template]
 
 
+def cluster_port(procfile: Procfile, inherited: Mapping[str, str] = os.environ) -> int | None:
+    """Return the port that the project's ``.env`` chooses for its cluster, if any.
+
+    :raises ProcfileError: if ``.env`` or the port is invalid.
+    """
+    text = _file_variables(procfile, inherited).get(CLUSTER_PORT)
+    return _port(CLUSTER_PORT, text) if text else None
+
+
 def _file_variables(procfile: Procfile, inherited: Mapping[str, str]) -> dict[str, str]:
     path = procfile.directory / ENV_FILE
     # Some projects call their virtual environment .env.
@@ -67,7 +78,10 @@ def _file_variables(procfile: Procfile, inherited: Mapping[str, str]) -> dict[st
 
 
 def _first_port(environment: Mapping[str, str]) -> int:
-    text = environment.get("PORT") or str(FIRST_PORT)
-    if not (text.isascii() and text.isdigit() and len(text) <= 5):
-        raise ProcfileError(translatable("PORT must be a port number, not {text!r}.").format(text=text))
+    return _port("PORT", environment.get("PORT") or str(FIRST_PORT))
+
+
+def _port(name: str, text: str) -> int:
+    if not (text.isascii() and text.isdigit() and len(text) <= 5 and int(text) <= PORT_MAX):
+        raise ProcfileError(translatable("{name} must be a port number, not {text!r}.").format(name=name, text=text))
     return int(text)

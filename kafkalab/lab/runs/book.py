@@ -305,7 +305,6 @@ class RunBook:
         entry.run = run
         self._hub.level(RunKey(run.id), run)
         if is_first or run.state != before.state or run.started_ms != before.started_ms:
-            # The app reports a crash again after the cluster has restarted.
             at_ms = min(now_ms, run.ended_ms) if is_first and run.ended_ms is not None else now_ms
             event = RunStateChanged(at_ms=at_ms, node_id=-1, run_id=run.id, name=run.name, state=run.state, exit_status=run.exit_status)
             self._hub.emit(event)

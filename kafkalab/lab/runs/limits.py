@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException, RecordPosition, SecretMark, StackSample
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX
@@ -28,6 +28,14 @@ _TIME_MS_MAX: Final = 1e14
 _SURROGATES: Final = re.compile("[\ud800-\udfff]")
 
 
+class _Period(NamedTuple):
+    first_ms: float
+    last_ms: float
+
+    def nearest(self, at_ms: float) -> float:
+        return min(max(at_ms, self.first_ms), self.last_ms)
+
+
 def shortened(text: str, length_max: int = LINE_LENGTH_MAX) -> str:
     """Cut a text, and replace the characters that UTF-8 cannot encode."""
     if len(text) > length_max:
@@ -37,12 +45,18 @@ def shortened(text: str, length_max: int = LINE_LENGTH_MAX) -> str:
 
 def limited(report: RunReport, now_ms: float) -> RunReport:
     """Return a report that is within all limits."""
+    run = _run(report.run)
+    first_ms = now_ms - AGE_MS_MAX
+    if report.is_last and not run.is_running:
+        # The app reports a crash again after the cluster has restarted, which may be days later.
+        first_ms = min(first_ms, run.started_ms)
+    period = _Period(first_ms, now_ms)
     return report._replace(
         runner_id=shortened(report.runner_id, ID_LENGTH_MAX),
         start_id=shortened(report.start_id, ID_LENGTH_MAX),
-        run=_run(report.run),
-        lines=tuple(_line(line, now_ms) for line in report.lines[-OUTPUT_LINES_MAX:]),
-        exceptions=tuple(_occurrence(each, now_ms) for each in report.exceptions[-EXCEPTIONS_MAX:]),
+        run=run,
+        lines=tuple(_line(line, period) for line in report.lines[-OUTPUT_LINES_MAX:]),
+        exceptions=tuple(_occurrence(each, period) for each in report.exceptions[-EXCEPTIONS_MAX:]),
         samples=tuple(ReportedSample(each.pid, _sample(each.sample)) for each in report.samples[-SAMPLES_MAX:] if _is_pid(each.pid)),
     )
 
@@ -67,13 +81,13 @@ def _run(run: Run) -> Run:
     )
 
 
-def _line(line: OutputLine, now_ms: float) -> OutputLine:
+def _line(line: OutputLine, period: _Period) -> OutputLine:
     text = shortened(line.text).replace("\n", " ")
-    return OutputLine(_recent(line.at_ms, now_ms), text, line.stream, _within(line.omitted_bytes, 0, _INT64_MAX), _marks(line.secret_marks))
+    return OutputLine(period.nearest(line.at_ms), text, line.stream, _within(line.omitted_bytes, 0, _INT64_MAX), _marks(line.secret_marks))
 
 
-def _occurrence(occurrence: ReportedException, now_ms: float) -> ReportedException:
-    return ReportedException(_recent(occurrence.at_ms, now_ms), _exception(occurrence.exception), _within(occurrence.repeats, 1))
+def _occurrence(occurrence: ReportedException, period: _Period) -> ReportedException:
+    return ReportedException(period.nearest(occurrence.at_ms), _exception(occurrence.exception), _within(occurrence.repeats, 1))
 
 
 def _exception(exception: PrintedException) -> PrintedException:
@@ -127,7 +141,3 @@ def _is_pid(pid: int | None) -> bool:
 
 def _within(number: int, lowest: int = 0, highest: int = _INT32_MAX) -> int:
     return min(max(number, lowest), highest)
-
-
-def _recent(at_ms: float, now_ms: float) -> float:
-    return min(max(at_ms, now_ms - AGE_MS_MAX), now_ms)

@@ -159,10 +159,12 @@ class Library:
                 known = replace(known, key=folder.name)  # has_made() uses this key to recognize that KafkaLab chose the directory.
         return replace(known, options=replace(options, data_dir=folder))
 
-    def of_project(self, directory: Path) -> SavedCluster:
-        """Return the entry for the cluster that belongs to a project's directory."""
+    def of_project(self, directory: Path, port: int | None = None) -> SavedCluster:
+        """Return the entry for the cluster that belongs to a project's directory. By default, it has the port of its last start."""
         folder = project_folder(directory, self.default_folder)
-        return self.of_options(fitted(ClusterOptions(port=DEFAULT_PORT), folder), directory.name)
+        known = self._in_folder(folder)
+        options = (known and known.options) or fitted(ClusterOptions(port=DEFAULT_PORT), folder)
+        return self.of_options(options if port is None else replace(options, port=port), directory.name)
 
     def of_folder(self, folder: Path) -> SavedCluster:
         """Return the saved cluster entry for a data directory.

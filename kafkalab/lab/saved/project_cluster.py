@@ -8,7 +8,6 @@ from pathlib import Path
 from kafkalab.analysis.remembered import RememberedProject
 from kafkalab.engine.common.endpoints import LOCALHOST
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.lab.data_dir.json_file import UnusableFile
 from kafkalab.lab.data_dir.project_file import FILE_NAME, encode_project, read_project
 from kafkalab.lab.options import ClusterOptions
@@ -20,8 +19,7 @@ from kafkalab.lab.secure.folder import write_file
 def with_free_port(options: ClusterOptions) -> tuple[ClusterOptions, str]:
     """Move a cluster whose ports are taken to nearby ones. Return its options, and a warning if they have changed."""
     port = options.port
-    is_running = options.data_dir is not None and DirLock.holder(options.data_dir) is not None
-    if not port or is_running:
+    if not port:
         return options, ""
     host = options.host or LOCALHOST
     span = range(options.brokers)

@@ -171,6 +171,18 @@ def test_an_interrupt_stops_the_services_before_the_cluster(project):
     wait_for(lambda: all(has_ended(child.pid) for child in children), "the end of all processes")
 
 
+def test_a_running_project_is_not_deleted_by_a_fresh_start(project):
+    project.write("wait.py", "import os, time\nprint('up')\nwhile not os.path.exists('go'):\n    time.sleep(0.05)")
+    project.write("Procfile", "web: python wait.py")
+    with project.start() as first:
+        next(line for line in first.stdout if line == "web | up\n")
+        second = project.up("--fresh")
+        project.write("go", "")
+        first.communicate(timeout=WAIT_S)
+    assert "already running" in second.stderr
+    assert (first.returncode, second.returncode) == (0, 125)
+
+
 def test_a_killed_up_leaves_no_process(project):
     project.write("idle.py", IDLE)
     project.write("Procfile", "web: python idle.py && echo never\n")

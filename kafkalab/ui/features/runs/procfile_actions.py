@@ -53,14 +53,17 @@ def add_procfile_actions(context: WindowContext) -> None:
 
 def open_project(context: WindowContext, directory: Path) -> None:
     """Open a project's cluster without starting any of its services."""
+    from kafkalab.lab.project.environment import cluster_port
+
     switcher = context.services.clusters
     assert switcher is not None, "the action is offered"
     try:
         procfile = read_procfile(directory)
+        port = cluster_port(procfile)
     except ProcfileError as error:
         warning_box(context.window, tr_message(str(error))).open()
         return
-    entry = switcher.library.of_project(procfile.directory)
+    entry = switcher.library.of_project(procfile.directory, port)
     if entry.key == switcher.current.key:
         context.services.launcher.set_procfile(procfile)
         context.show_page(CLIENTS, "all")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import sys
 from pathlib import Path
@@ -11,12 +12,14 @@ from PySide6.QtCore import QItemSelectionModel, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox
 
+from kafkalab.lab.data_dir.project_file import FILE_NAME
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.project.procfile import ProjectStart, read_procfile
 from kafkalab.ui.features.clients.control_panel import ControlPanel
 from kafkalab.ui.features.clients.row_buttons import RowButtons
 from kafkalab.ui.features.runs.procfile_actions import open_project, save_procfile
 from kafkalab.ui.features.runs.run_dialog import RunDialog
+from kafkalab.ui.model.listings.output import output_rows
 from kafkalab.ui.model.listings.run_controls import crash_cause
 from tests.support.window.whole_program import use_program
 
@@ -47,6 +50,7 @@ consumer.assign([TopicPartition("orders", 0, 0)])
 message = consumer.poll()
 print(1 / int(message.value()))
 """
+DAY_MS = 86_400_000
 SERVICES = ("billing", "mailer", "shipping")
 
 
@@ -240,5 +244,14 @@ def test_a_remembered_crash_has_its_record(shop):
     def script(user):
         yield lambda: records(user) == [("orders", 0, 0)]
 
+    def next_day(user):
+        yield from script(user)
+        cluster = user.session.cluster
+        latest_ms = max(row.at_ms for row in output_rows(cluster, cluster.applications["billing"]))
+        assert latest_ms < cluster.now_ms - DAY_MS
+
     use(shop, script, ("billing",))
-    use(shop, script)
+    path = shop.parent / "cluster" / FILE_NAME
+    a_day_earlier = json.loads(path.read_bytes(), parse_float=lambda text: float(text) - DAY_MS if float(text) > DAY_MS else float(text))
+    path.write_text(json.dumps(a_day_earlier), encoding="utf-8")
+    use(shop, next_day)

@@ -8,7 +8,7 @@ import os
 import pytest
 
 from kafkalab.analysis.remembered import RUNS_MAX
-from kafkalab.lab.project.environment import environment_notices, service_environment
+from kafkalab.lab.project.environment import cluster_port, environment_notices, service_environment
 from kafkalab.lab.project.procfile import ProcfileError, Service, read_procfile
 
 SHOP = "release: seed\nbilling: python billing.py\nshipping: npm start\n"
@@ -96,6 +96,11 @@ def test_the_port_rises_for_each_service(tmp_path, env, name, port):
 def test_an_invalid_port_is_found_before_anything_starts(tmp_path):
     with pytest.raises(ProcfileError, match="PORT"):
         environment_notices(project(tmp_path, env="PORT=http"), {})
+
+
+@pytest.mark.parametrize(("env", "port"), [("KAFKALAB_PORT=29092", 29092), ("PORT=8080", None)])
+def test_the_file_may_choose_the_port_of_the_cluster(tmp_path, env, port):
+    assert cluster_port(project(tmp_path, env=env), {}) == port
 
 
 def test_the_file_overrides_the_inherited_environment(tmp_path):
