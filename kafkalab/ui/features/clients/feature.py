@@ -162,7 +162,6 @@ def install(context: WindowContext) -> None:
             tr("Connect a client…"),
             show_ways_in,
             menu="Clients",
-            bar="Cluster",
             order=11,
             on=[CLIENTS],
             shortcut="Ctrl+Shift+B",

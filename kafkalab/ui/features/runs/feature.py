@@ -56,7 +56,7 @@ def _add_actions_for_all(context: WindowContext, services: AllServices) -> None:
             return tr("The release command is running.")
         return context.services.launcher.why_not or ("" if services.startable() else tr("No program is waiting to be started."))
 
-    action = partial(Action, menu="Clients", on=[CLIENTS], is_offered=context.manages_cluster)
+    action = partial(Action, menu="Clients", submenu=tr("Run", "program"), on=[CLIENTS], is_offered=context.manages_cluster)
     start = context.registry.add(
         action("runs.start_all", tr("Start all"), lambda: services.start(services.startable()), order=13, why_not=why_no_start)
     )
@@ -101,6 +101,7 @@ class _RunActions:
                 controls.ask_for_command,
                 short_title=tr("Run…"),
                 menu="Clients",
+                submenu=tr("Run", "program"),
                 order=12,
                 on=[CLIENTS],
                 tip=tr("Runs your program against this cluster, and shows its output and exceptions."),
