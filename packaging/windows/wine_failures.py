@@ -14,6 +14,7 @@ NO_SOCKET_OWNERS: Final = "the connection table has the process ID 0 for every c
 CMD_EXPANDS_VALUES: Final = "cmd.exe expands variables in a variable's value, so no quoting can keep a percent sign"
 
 FAILURES: Final = {
+    "tests/unit/cli/test_up.py::test_two_services_of_one_program_have_their_own_names": NO_SOCKET_OWNERS,
     "tests/unit/engine/server/applications/test_identification.py::test_the_owner_of_a_socket_is_found": NO_SOCKET_OWNERS,
     "tests/unit/lab/containers/test_compose_security.py::test_files_outside_the_project_are_read_only_if_allowed[./files]": NO_LINKS,
     "tests/unit/lab/containers/test_compose_security.py::test_files_outside_the_project_are_read_only_if_allowed[./linked]": NO_LINKS,
