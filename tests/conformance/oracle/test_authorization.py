@@ -36,10 +36,15 @@ def likened(value: Any, field: str = "") -> Any:
     return "an id" if isinstance(value, uuid.UUID) else value
 
 
-# Kafka does not accept topology descriptions without a plugin.
-@pytest.mark.parametrize(
-    "case", [test_case for test_case in CASES if test_case.key is not ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE], ids=str
-)
+def is_served_by_kafka(case: Case) -> bool:
+    # Kafka's controller advertises this API, but has no handler for it.
+    if case.controller and case.key is ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS:
+        return False
+    # Kafka does not accept topology descriptions without a plugin.
+    return case.key is not ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE
+
+
+@pytest.mark.parametrize("case", list(filter(is_served_by_kafka, CASES)), ids=str)
 def test_responses_match_apache_kafka(ours: GuardedCluster, apache: GuardedCluster, case: Case) -> None:
     for user in USERS:
         for names in (("open",), ("secret", "open")) if callable(case.body) else ((),):
