@@ -75,5 +75,7 @@ def _with_symbol(error: PrintedException, following: Sequence[OutputLine]) -> Pr
 
 
 def _found(error: PrintedException, lines: Sequence[OutputLine]) -> Found:
-    text = "\n".join(line.text for line in lines[:_TEXT_LINES_MAX])
+    # Gradle prints unrelated notices to the other stream.
+    own = [line.text for line in lines if line.stream == lines[0].stream]
+    text = "\n".join(own[:_TEXT_LINES_MAX])
     return Found(lines[0].at_ms, error._replace(message=error.message.strip()[:_MESSAGE_LENGTH_MAX], text=text))

@@ -67,3 +67,9 @@ def test_a_failed_maven_goal_is_reduced_to_its_cause(introduction):
     goal = "org.codehaus.mojo:exec-maven-plugin:3.6.4:java (default-cli)"
     error = error_in(f"[ERROR] Failed to execute goal {goal} on project shop: {introduction}/ by zero -> [Help 1]")
     assert error.message == "/ by zero"
+
+
+def test_a_notice_on_the_other_stream_is_not_part_of_the_error():
+    error = OutputLine(0.0, "Billing.java:28: error: ';' expected", "stderr")
+    notice = OutputLine(0.0, "Deprecated Gradle features were used in this build.", "stdout")
+    assert final_error([error, notice]).exception.text == error.text
