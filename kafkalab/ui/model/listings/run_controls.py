@@ -37,8 +37,12 @@ def has_crashed(application: Application) -> bool:
 def last_exception(cluster: ClusterModel, run: Run) -> ExceptionPrinted | None:
     """Return the latest exception that a program has printed since it was last started."""
     output = cluster.runs.outputs.get(run.id)
-    printed = (event for event in reversed(output.events if output else ()) if isinstance(event, ExceptionPrinted))
-    return next((event for event in printed if event.at_ms >= run.started_ms), None)
+    if output is None:
+        return None
+    for event in reversed(output.events):
+        if isinstance(event, ExceptionPrinted) and event.at_ms >= run.started_ms:
+            return event
+    return None
 
 
 def crash_cause(cluster: ClusterModel, application: Application) -> str:
