@@ -20,8 +20,8 @@ class Contents:
     """The key and value of one record."""
 
     position: RecordPosition
-    values: dict[str, str] = field(default_factory=dict)
-    """Every string and number, as text, with the name of its field."""
+    values: dict[str, FieldPath] = field(default_factory=dict)
+    """Every string and number, as text, with its field."""
     objects: list[tuple[FieldPath, dict[str, object]]] = field(default_factory=list)
     """Every JSON object. The record itself is the first, with its key and value as fields."""
     unparsed: bytes = b""
@@ -38,6 +38,11 @@ class Contents:
     def paths(self) -> set[FieldPath]:
         """The fields that are present and not null."""
         return {(*path, name) for path, fields in self.objects for name, value in fields.items() if value is not None}
+
+    def field_of(self, value: str) -> str:
+        """Return the name of the JSON field that has a value, or an empty string if there is none."""
+        path = self.values.get(value, _ROOT)
+        return path[-1] if len(path) > 1 else ""
 
     def lacks(self, path: FieldPath, *, counts_null: bool) -> bool:
         """Whether an object that should have the field is without it."""
@@ -72,5 +77,5 @@ def contents_of(position: RecordPosition, record: Record) -> Contents:
         elif isinstance(item, list):
             pending += ((path, child) for child in item)
         elif isinstance(item, str):
-            contents.values.setdefault(item, path[-1] if len(path) > 1 else "")
+            contents.values.setdefault(item, path)
     return contents

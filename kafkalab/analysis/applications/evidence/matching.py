@@ -1,7 +1,7 @@
 """Finds the records that fit an exception: by a value that it quotes, a field that it misses, or a format that it could not parse.
 
 A match is conclusive only if the exception itself states what is compared. A word that merely occurs in it gives a clue.
-Even a conclusive match is only a suspect, unless no other record has the quoted value or gives the same parser error.
+Even a conclusive match is only a suspect, unless no other record gives the same parser error, or has the value that the failing line read.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.evidence.contents import Contents
+from kafkalab.analysis.applications.evidence.field_access import plain_name, reads_field
 from kafkalab.analysis.applications.links import Match, RecordPart
 from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
 
@@ -59,10 +60,10 @@ def find_match(exception: PrintedException, fetched: Sequence[Contents], earlier
     best = best._replace(records=tuple(position for position in best.records if position in common))
     if not common:
         return None
-    return next((proof for proof in _proofs(exception, known) if proof.records == best.records and best.is_conclusive), best)
+    return next((proof for proof in _proofs(exception, fetched, known) if proof.records == best.records and best.is_conclusive), best)
 
 
-def _proofs(exception: PrintedException, known: Sequence[Contents]) -> Iterator[Match]:
+def _proofs(exception: PrintedException, fetched: Sequence[Contents], known: Sequence[Contents]) -> Iterator[Match]:
     """Yield the matches that exactly one of all known records has. A handled record counts too, because a worker may still have it."""
     same_error = [record for record in known if record.parser_error and record.parser_error == exception.message]
     # Any text that is not JSON fails alike at its first character, so the failing line must show that it parsed a record.
@@ -75,12 +76,26 @@ def _proofs(exception: PrintedException, known: Sequence[Contents]) -> Iterator[
     if values and len(common := set.intersection(*(set(match.records) for match in values))) == 1:
         others = [record for record in known if record.position not in common]
         for match in values:
-            if set(match.records) == common and not any(_has_variant(record, match.quote) for record in others):
+            is_only_source = set(match.records) == common and not any(_has_variant(record, match.quote) for record in others)
+            if is_only_source and _reads_value(exception, match.quote, fetched):
                 yield match._replace(is_proof=True)
 
 
+def _reads_value(exception: PrintedException, value: str, fetched: Sequence[Contents]) -> bool:
+    """Whether the failing line reads the field that has a value. Otherwise the program may have looked the value up for another record."""
+    path = next((record.values[value] for record in fetched if value in record.values), None)
+    # For a record without the field, the value may be a default.
+    if path is None or any(record.lacks(path, counts_null=True) for record in fetched):
+        return False
+    return exception.location is not None and reads_field(exception.location, path[-1])
+
+
+def _statement_of(exception: PrintedException) -> str:
+    return "" if exception.location is None else exception.location.statement
+
+
 def _parses_only_record(exception: PrintedException) -> bool:
-    statement = "" if exception.location is None else exception.location.statement
+    statement = _statement_of(exception)
     return _READS_RECORD.search(statement) is not None and statement.count("loads(") <= 1
 
 
@@ -135,7 +150,7 @@ def _by_value(exception: PrintedException, fetched: Sequence[Contents]) -> Itera
     for value, is_conclusive in list(values.items())[:WORDS_MAX]:
         holders = [record for record in fetched if _has_value(record, value)]
         if holders:
-            yield Match("value", tuple(record.position for record in holders), is_conclusive, value, holders[0].values.get(value, ""))
+            yield Match("value", tuple(record.position for record in holders), is_conclusive, value, holders[0].field_of(value))
 
 
 def _has_value(record: Contents, value: str) -> bool:
@@ -158,8 +173,7 @@ def _by_null_part(exception: PrintedException, fetched: Sequence[Contents], know
     """Find the only record whose key, value or header is null. That is just a clue, because the exception does not say what was null."""
     if len(known) < 2 or not _is_about_null(exception):
         return None
-    statement = "" if exception.location is None else exception.location.statement
-    code = f"{exception.text} {statement}".lower()
+    code = f"{exception.text} {_statement_of(exception)}".lower()
     kinds = {kind for kind, words in _WORDS_FOR_PART.items() if any(word in code for word in words)}
     counts = Counter(part for record in known for part in record.null_parts)
     odd = {record.position: part for record in fetched for part in record.null_parts if part.kind in kinds and counts[part] == 1}
@@ -181,8 +195,8 @@ def _by_field(exception: PrintedException, fetched: Sequence[Contents], known: S
     wanted = _wanted_fields(exception)
     if wanted is None:
         return
-    names = set(map(_plain, wanted.names))
-    paths = sorted({path for record in known for path in record.paths if _plain(path[-1]) in names})
+    names = set(map(plain_name, wanted.names))
+    paths = sorted({path for record in known for path in record.paths if plain_name(path[-1]) in names})
     lacking = [path for path in paths if any(record.lacks(path, counts_null=wanted.counts_null) for record in fetched)]
     if lacking:
         records = _select(fetched, lambda record: any(record.lacks(path, counts_null=wanted.counts_null) for path in lacking))
@@ -192,7 +206,7 @@ def _by_field(exception: PrintedException, fetched: Sequence[Contents], known: S
 
 def _wanted_fields(exception: PrintedException) -> _Wanted | None:
     message = exception.message
-    statement = "" if exception.location is None else exception.location.statement
+    statement = _statement_of(exception)
     if required := _REQUIRED_BY_MODEL.findall(message):
         return _Wanted(required, is_conclusive=True, counts_null=False)
     if _MISSING.search(f"{exception.type} {message}"):
@@ -205,8 +219,3 @@ def _wanted_fields(exception: PrintedException) -> _Wanted | None:
         # In order["address"].city, it is the address that was null.
         names += re.findall(rf"""(\w+)["'\]()!]*\.{member[1]}\b""", statement)
     return _Wanted(names or _WORD.findall(statement), is_conclusive=bool(names), counts_null=True)
-
-
-def _plain(name: str) -> str:
-    """Return the same name for ``seat_count``, ``seatCount`` and ``getSeatCount``."""
-    return re.sub(r"^get(?=[A-Z])|[_-]", "", name).lower()

@@ -15,7 +15,7 @@ from tests.unit.analysis.findings.test_consumers import MEMBER, SUBSCRIPTION
 from tests.unit.analysis.requests.rows import fetched, row_of
 
 WHO = {"application": "billing.py", "instance": "4321"}
-GOOD, BAD = b'{"amount": 1}', b"{oops"
+GOOD, BAD = b'{"amount": 1, "currency": "GBP"}', b"{oops"
 
 
 class Log:

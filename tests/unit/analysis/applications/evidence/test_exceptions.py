@@ -25,7 +25,7 @@ from kafkalab.engine.telemetry.levels import FindingsKey
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey
 from tests.unit.analysis.applications.world import Log
 
-LINE = CodeLocation("/shop/billing.py", 12, "charge", "/shop/billing.py", 12, ("RATES[currency]  # secret",))
+LINE = CodeLocation("/shop/billing.py", 12, "charge", "/shop/billing.py", 12, ('RATES[order["currency"]]  # secret',))
 CHF = PrintedException("KeyError", "'CHF'", "python", LINE, 'File "/shop/billing.py", line 12, in charge\nKeyError: secret')
 REFUSED = PrintedException("ConnectionError", "refused", "python", LINE._replace(line=20))
 

@@ -22,7 +22,8 @@ def records(values, start=0):
 
 def match(headline, values, statement="", earlier=()):
     kind, _, message = headline.partition(": ")
-    location = CodeLocation("billing.py", 1, "charge", source_start=1, source=(statement,))
+    source = tuple(statement.split("\n"))
+    location = CodeLocation("billing.py", len(source), "charge", source_start=1, source=source)
     return find_match(PrintedException(kind, message, "python", location), records(values), records(earlier, -20))
 
 

@@ -21,6 +21,7 @@ from tests.unit.analysis.applications.world import BAD, GOOD
 __all__ = ["program"]
 
 AT_START = "JSONDecodeError: Expecting value: line 1 column 1 (char 0)"
+RATE = 'RATES[order["currency"]]'
 IN_POOL = REFUSED._replace(text='File "/usr/lib/python3.11/concurrent/futures/thread.py", line 58, in run')
 
 
@@ -32,11 +33,22 @@ def say(program, text, **fields):
 @pytest.mark.parametrize(
     ("headline", "statement", "culprit", "earlier", "is_proof"),
     [
-        ("KeyError: 'CHF'", "", order(currency="CHF"), [], True),
-        ("KeyError: 'CHF'", "", order(currency="CHF"), [order(currency="CHF")], False),
-        ("KeyError: 'CHF'", "", order(currency="CHF"), [order(country="CH")], False),
-        ("KeyError: 'SKU-7'", "", order(sku="SKU-7"), [order(sku=" sku-7")], False),
-        ("KeyError: 'ORD-12'", "", order(id="ORD-12"), [], True),
+        ("KeyError: 'CHF'", RATE, order(currency="CHF"), [], True),
+        ("KeyError: 'CHF'", RATE, order(currency="CHF"), [order(currency="CHF")], False),
+        ("KeyError: 'CHF'", RATE, order(currency="CHF"), [order(country="CH")], False),
+        ("KeyError: 'CHF'", 'RATES[CURRENCY[order["country"]]]', order(currency="CHF"), [order(country="Switzerland")], False),
+        ("KeyError: 'CHF'", "RATES[currency]", order(currency="CHF"), [], False),
+        ("KeyError: 'CHF'", 'currency = order["currency"]\nRATES[currency]', order(currency="CHF"), [], True),
+        ("KeyError: 'CHF'", 'currency = CURRENCY[order["country"]]\nRATES[currency]', order(currency="CHF"), [], False),
+        ("KeyError: 'CHF'", 'paid = order["currency"]\nRATES[local]', order(currency="CHF"), [], False),
+        ("KeyError: 'CHF'", 'if abroad: code = local()\nelse: code = order["currency"]\nRATES[code]', order(currency="CHF"), [], False),
+        ("Error: no rate for 'CHF'", "String code = order.getCurrency();\nthrow noRate(code);", order(currency="CHF"), [], True),
+        ("KeyError: 'CHF'", "", order(currency="CHF"), [], False),
+        ("KeyError: 'SKU-7'", 'STOCK[item["sku"].upper()]', order(items=[{"sku": "SKU-7"}]), [], True),
+        ("KeyError: 'SKU-7'", 'STOCK[item["sku"].upper()]', order(items=[{"sku": "SKU-7"}]), [order(items=[{"sku": " sku-7"}])], False),
+        ("KeyError: 'ORD-12'", "PAID[order.id]", order(id="ORD-12"), [], True),
+        ('NumberFormatException: For input string: "two"', "parseInt(order.getSeatCount())", order(seat_count="two"), [], True),
+        ('NumberFormatException: For input string: "two"', "parseInt(record.value())", b"two", [], True),
         ("KeyError: 'currency'", "", order("currency"), [], False),
         ("AttributeError: 'Order' object has no attribute 'email'", "", order(channel="email"), [], False),
         ("JSONDecodeError: Unterminated string starting at: line 1 column 8 (char 7)", "", b'{"id": "cut', [], True),
@@ -49,6 +61,10 @@ def say(program, text, **fields):
 )
 def test_what_proves_a_record(headline, statement, culprit, earlier, is_proof):
     assert match(headline, [order(), culprit], statement, earlier).is_proof is is_proof
+
+
+def test_a_value_that_may_be_another_records_default_is_no_proof():
+    assert not match("KeyError: 'CHF'", [order(currency="CHF"), order("currency")], 'RATES[order.get("currency", "CHF")]').is_proof
 
 
 def test_a_missing_field_makes_a_suspect(working, program, snapshot):
