@@ -160,6 +160,8 @@ def _check_cases(spec: ExerciseSpec) -> None:
     for case in spec.cases:
         if (case.fault in CONSUMER_FAULTS or case.first_write) and not spec.is_service:
             need = "input.topic"
+        elif case.fault == "full-queue" and spec.is_service:
+            need = 'input.topic = ""'
         elif case.fault == "second-instance" and spec.input.partitions < 2:
             need = "input.partitions >= 2"
         elif case.malformed_record and not spec.output.dead_letter_topic:

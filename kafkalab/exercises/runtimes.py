@@ -15,6 +15,7 @@ from kafkalab.lab.java.jars import PinnedJar, megabytes_of, pinned_jars
 from kafkalab.lab.java.runtime import VERSION_MIN, find_java, short_run_output
 
 _ONLY_FOR_STREAMS: Final = (":kafka-streams", ":rocksdbjni:")
+_SHORT_QUEUE: Final = Path(__file__).with_name("short_queue.py")
 _JAVA_OPTIONS: Final = ("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
 
 
@@ -22,6 +23,13 @@ class Invocation(NamedTuple):
     command: Sequence[str]
     variables: Mapping[str, str]
     has_own_python: bool = False
+    script_index: int | None = None
+    """Where the command names its script, if it is like ``python orders.py``."""
+
+    def with_queue_of(self, length: int) -> Invocation:
+        """Limit the queue of confluent-kafka's producers. The command must have a script."""
+        index = self.script_index
+        return self._replace(command=[*self.command[:index], str(_SHORT_QUEUE), str(length), *self.command[index:]])
 
 
 def is_java_source(command: Sequence[str]) -> bool:
@@ -40,8 +48,13 @@ def invocation_of(command: Sequence[str], folder: Path) -> Invocation:
     """
     if is_java_source(command):
         return _java(command[1:])
-    if command[0] != "python":
-        return Invocation(command, {})
+    invocation = _python(command, folder) if command[0] == "python" else Invocation(command, {})
+    if len(command) > 1 and Path(command[0]).name.startswith("python") and command[1].endswith(".py"):
+        return invocation._replace(script_index=len(invocation.command) - len(command) + 1)
+    return invocation
+
+
+def _python(command: Sequence[str], folder: Path) -> Invocation:
     in_venv = folder / ".venv" / ("Scripts/python.exe" if sys.platform == "win32" else "bin/python")
     if in_venv.is_file():
         return Invocation([str(in_venv), *command[1:]], {})

@@ -17,6 +17,7 @@ FaultName = Literal[
     "crash-before-commit",
     "second-instance",
     "rejected-write",
+    "full-queue",
 ]
 CONSUMER_FAULTS: Final = ("crash-after-commit", "crash-before-commit", "second-instance")
 """The faults that need an input topic."""

@@ -40,6 +40,9 @@ def why_missing(seen: Observation, missing: Sequence[InputRecord]) -> Cause:
     if seen.has_open_transaction:
         text = translatable("Your program began a transaction, but did not commit it, so its records are hidden.")
         return Cause("open-transaction", text)
+    if seen.queue_length is not None and seen.status == 0 and not writes:
+        rule = translatable("After a BufferError, the record is not in the queue. Your program must send it again, or exit with status 1.")
+        return _cause("skipped", story_of(seen, record), rule)
     if seen.may_give_up and seen.status == 0:
         return _not_sent(seen, record)
     if seen.fault and seen.case.fault in ("unreplicated-write", "lost-response"):

@@ -20,6 +20,7 @@ from kafkalab.exercises.inputs import InputRecord, generate_input
 from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure
 from kafkalab.exercises.runtimes import Invocation, invocation_of
 from kafkalab.exercises.spec import CaseSpec
+from kafkalab.grading.advice import CONFLUENT_PYTHON
 from kafkalab.grading.cluster import cluster_options, create_topics
 from kafkalab.grading.comparison import Comparison
 from kafkalab.grading.faults import SCRIPTS
@@ -42,6 +43,8 @@ from kafkalab.testing.command_cluster import CommandCluster
 _log = logging.getLogger(__name__)
 
 RECORDINGS_DIRECTORY: Final = "last-check"
+SHORT_QUEUE_LENGTH: Final = 4
+"""Less than the smallest input."""
 
 
 class Check:
@@ -105,6 +108,9 @@ class Check:
             has_own_python=invocation.has_own_python,
             fallback_lesson="" if self._exercise.is_built_in else self._spec.lesson,
         )
+        if case.fault == "full-queue" and self._can_shorten_queue(invocation):
+            seen.queue_length = SHORT_QUEUE_LENGTH
+            invocation = invocation.with_queue_of(SHORT_QUEUE_LENGTH)
         recording = Path.cwd() / RECORDINGS_DIRECTORY / f"{case.name}{SUFFIX}"
         if is_recording(recording):
             with suppress(OSError):
@@ -122,6 +128,9 @@ class Check:
         if failure is not None:
             return replace(result, state="failed", failure=failure)
         return replace(result, state="passed", note=accidental_exit(seen))
+
+    def _can_shorten_queue(self, invocation: Invocation) -> bool:
+        return invocation.script_index is not None and self._baseline is not None and self._baseline.library == CONFLUENT_PYTHON
 
     def _inputs(self, case: CaseSpec) -> list[InputRecord]:
         inputs = generate_input(self._spec, f"{self._seed} {case.name}")

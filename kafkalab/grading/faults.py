@@ -150,6 +150,22 @@ def _slow_broker(trial: Trial) -> Script:
         testbed.host.clear_rules()
 
 
+def _full_queue(trial: Trial) -> Script:
+    """Hold all writes until the program has had the time to send its whole file."""
+    seen = trial.seen
+    trial.testbed.host.add_rule("Produce", hold=True)
+    seen.may_give_up = True
+    yield from _until(lambda: _is_held(trial, "Produce") or seen.status is not None)
+    yield from trial.hold(lambda: seen.status is not None, _hold_s(trial))
+    if seen.queue_length is None:
+        trial.strike(translatable("The brokers delayed your program's writes. The check cannot shorten this producer's queue."))
+    else:
+        text = translatable("The brokers delayed your program's writes, and the producer's queue had room for only {count} records.")
+        trial.strike(text.format(count=seen.queue_length))
+    if seen.status is None:
+        trial.testbed.host.clear_rules()
+
+
 def _lost_response(trial: Trial) -> Script:
     yield from _warm_up(trial)
     trial.testbed.host.add_rule("Produce", topic=trial.seen.spec.output.topic, close=True, after_work=True, times=1)
@@ -429,4 +445,5 @@ SCRIPTS: Final[Mapping[FaultName, Callable[[Trial], Script]]] = {
     "crash-before-commit": _crash_before_commit,
     "second-instance": _second_instance,
     "rejected-write": _rejected_write,
+    "full-queue": _full_queue,
 }

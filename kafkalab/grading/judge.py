@@ -79,7 +79,7 @@ def _sources(written: Iterable[Written]) -> list[InputRecord]:
 def _program(seen: Observation) -> Failure | None:
     if seen.status and not seen.has_reported_failure:
         return program_errors.crash(seen)
-    return None if seen.requests.has_connected else program_errors.not_connected(seen)
+    return None if seen.requests.has_connected or seen.has_reported_failure else program_errors.not_connected(seen)
 
 
 def _values(seen: Observation) -> Failure | None:

@@ -42,6 +42,8 @@ class Observation:
     """The numbers of the input records that had output but were not committed when the program was killed or a second instance joined."""
     may_give_up: bool = False
     """Whether a write was held for so long that a program may report it as failed."""
+    queue_length: int | None = None
+    """How many records the producer's queue takes, if the check has shortened it."""
     is_shared: bool | None = None
     """Whether two instances have divided the partitions. None if no second instance was started."""
     fault: str = ""

@@ -71,6 +71,10 @@
       <translation>프로그램이 트랜잭션을 시작하고 커밋하지 않아 레코드가 보이지 않습니다.</translation>
     </message>
     <message>
+      <source>After a BufferError, the record is not in the queue. Your program must send it again, or exit with status 1.</source>
+      <translation>BufferError가 나면 그 레코드는 큐에 들어가지 않은 것입니다. 프로그램은 레코드를 다시 보내거나 종료 코드 1로 끝나야 합니다.</translation>
+    </message>
+    <message>
       <source>A write counts as done only when it is confirmed.</source>
       <translation>쓰기는 확인을 받아야만 끝난 것입니다.</translation>
     </message>
@@ -294,6 +298,14 @@
     <message>
       <source>A broker delayed your program's writes.</source>
       <translation>브로커가 프로그램의 쓰기를 지연시켰습니다.</translation>
+    </message>
+    <message>
+      <source>The brokers delayed your program's writes. The check cannot shorten this producer's queue.</source>
+      <translation>브로커가 프로그램의 쓰기를 지연시켰습니다. 검사는 이 프로듀서의 큐를 줄일 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>The brokers delayed your program's writes, and the producer's queue had room for only {count} records.</source>
+      <translation>브로커가 프로그램의 쓰기를 지연시켰고, 프로듀서의 큐에는 레코드 {count}개만 들어갈 수 있었습니다.</translation>
     </message>
     <message>
       <source>The broker stored a batch, but the connection broke before its response arrived.</source>

@@ -162,6 +162,12 @@ while True:
 """The check cannot predict its partitions."""
 
 
+def on_full_queue(handler, pause_s=0):
+    send = "producer.produce('orders', json.dumps(order), order['customer'], on_delivery=note)"
+    loop = ["for order in orders:", f"time.sleep({pause_s}); producer.poll(0)", f"try: {send}", f"except BufferError: {handler}"]
+    return f"{PRELUDE}\n" + "\n    ".join(loop).replace("SEND", send) + f"\n{FLUSH}\n{CHECK}"
+
+
 def batches(*steps, ending="pass"):
     return BATCHES.replace("STEPS", "\n        ".join(steps)).replace("ENDING", ending)
 
@@ -170,6 +176,7 @@ STYLES = [
     Solution("bill-every-order", "aiokafka", None, AIOKAFKA),
     Solution("bill-every-order", "kafka-python", None, KAFKA_PYTHON),
     Solution("never-lose-an-order", "short-requests", None, job(end=f"{FLUSH}\n{CHECK}"), f"{SAFE} producer.socket.timeout.ms=3000"),
+    Solution("never-lose-an-order", "waits-for-room", None, on_full_queue(f"{FLUSH}; SEND"), SAFE),
     Solution("survive-a-bad-record", "pipeline", None, PIPELINE),
     Solution("bill-exactly-once", "rewinds", None, REWINDING, TRANSACTIONAL),
     Solution("bill-every-order", "rewinds", None, SEEKING, MANUAL),
@@ -197,6 +204,8 @@ while producer.flush(1): pass
 UNSAFE = [
     Solution("bill-every-order", "aiokafka-first", IGNORED, AIOKAFKA.replace("asyncio.gather(*results)", FIRST_RESULT)),
     Solution("never-lose-an-order", "resends-after-timeout", "sent-again", RESEND_FAILED, f"{SAFE} producer.message.timeout.ms=5000"),
+    Solution("never-lose-an-order", "drops-when-full", "skipped", on_full_queue("print('The queue is full')"), SAFE),
+    Solution("never-lose-an-order", "slowly-drops-when-full", "skipped", on_full_queue(FLUSH, pause_s=0.1), SAFE),
     Solution("send-orders", "timed-flush", "no-flush", job(end=TIMED_FLUSH)),
     Solution("send-orders", "field-name-as-key", "wrong-key", job(key="'customer'")),
     Solution("never-lose-an-order", "timed-flush", "no-flush", job(end=f"{TIMED_FLUSH}\n{CHECK}"), SAFE),

@@ -23,6 +23,7 @@ IN_CI = {
     "python-share-the-work-correct",
     "python-never-lose-an-order-correct",
     "python-never-lose-an-order-unchecked",
+    "python-never-lose-an-order-drops-when-full",
 }
 """Together with the tests of the command and the panel, these run every fault."""
 

@@ -73,6 +73,7 @@ def test_files_from_windows_open(directory, encoding):
         ('"plain"', '"plain"\nmalformed_record = true', "dead_letter_topic"),
         ('"plain"', '"plain"\nevery_write = true', "crash-after-commit"),
         ('"plain"', '"plain"\nfirst_write = true', "rejected-write"),
+        ("crash-after-commit", "full-queue", "input.topic"),
         ("crash-after-commit", "second-instance", "input.partitions"),
         ("{{seq 1}}", "1", "output.id"),
         ("{{seq 1}}", "{{sequence}}", "sequence"),

@@ -132,6 +132,7 @@ def test_a_wrong_record_fails_even_beside_the_right_one(value, cause):
         ("never-lose-an-order", "rejected-write", {"numbers": (), "status": None}, "missing", "stalled"),
         ("never-lose-an-order", "rejected-write", {"numbers": (), "status": 1, "fault": ""}, "exited", "program-error"),
         ("bill-every-order", "rejected-write", {"numbers": WITHOUT_8}, "missing", "ignored-delivery-result"),
+        ("never-lose-an-order", "full-queue", {"numbers": ALL[:4], "may_give_up": True, "queue_length": 4}, "missing", "skipped"),
     ],
 )
 def test_failures(name, case, changes, kind, cause, snapshot):
@@ -217,6 +218,12 @@ def test_a_program_that_never_connects():
     seen = run_of("bill-every-order", numbers=())
     seen.requests.has_connected = False
     assert judge(seen).kind == "not-connected"
+
+
+def test_a_program_that_reports_a_full_queue_before_it_has_connected_passes():
+    seen = run_of("never-lose-an-order", "full-queue", numbers=(), status=1, may_give_up=True, queue_length=4)
+    seen.requests.has_connected = False
+    assert judge(seen) is None
 
 
 def test_a_program_that_reports_a_rejected_write_passes():
