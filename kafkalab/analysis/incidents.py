@@ -125,6 +125,22 @@ class StoredSkip:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class StoredBlocker:
+    """A record on which an application kept failing, and which its group had not got past."""
+
+    application: str
+    group: str
+    topic: str
+    topic_id: str
+    partition: Offset
+    offset: Offset
+    title: StoredText
+    text: StoredText
+    advice: StoredText
+    first_ms: Time
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class StoredResend:
     """Records of one partition that were resent together."""
 
@@ -150,3 +166,4 @@ class StoredIncidents:
     skips: tuple[StoredSkip, ...] = ()
     resends: tuple[StoredResend, ...] = ()
     dismissals: tuple[StoredDismissal, ...] = ()
+    blockers: tuple[StoredBlocker, ...] = ()

@@ -77,7 +77,7 @@ class OwnIncidents(SavedIncidents):
             return
         if self._has_started:
             # The cluster's process has died, and the new one has no findings.
-            self._context.findings.memory.restore_skips(self._latest)
+            self._context.findings.memory.restore_findings(self._latest)
         else:
             self.load()
         self._has_started = True

@@ -17,7 +17,7 @@ from kafkalab.lab.secure.folder import write_file
 FILE_NAME: Final = "kafkalab-incidents.json"
 FILE_VERSION: Final = 1
 ITEMS_MAX: Final = 100
-"""The limit for the resolved problems, for the findings about skipped records, and for the dismissals."""
+"""The limit for each list, apart from the resent records."""
 RESENT_OFFSETS_MAX: Final = 100_000
 SIZE_MAX_BYTES: Final = 4 << 20
 
@@ -52,6 +52,7 @@ def _limited(incidents: StoredIncidents, items_max: int, offsets_max: int) -> St
         skips=incidents.skips[:items_max],
         resends=tuple(resends),
         dismissals=incidents.dismissals[:items_max],
+        blockers=incidents.blockers[:items_max],
     )
 
 

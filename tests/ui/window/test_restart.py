@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import json
+import os
 import socket
+import sys
+from dataclasses import replace
 from pathlib import Path
 
 import psutil
@@ -15,7 +18,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab import Lab
 from kafkalab.analysis.incidents import StoredIncidents, StoredResolved, StoredText
-from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
+from kafkalab.analysis.remembered import RememberedApplication, RememberedProject, RememberedRun
 from kafkalab.app.last_cluster import KEY_SETTING
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.lab.containers.compose.cluster import read_compose
@@ -24,8 +27,10 @@ from kafkalab.lab.data_dir.project_file import FILE_NAME, encode_project, read_p
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.saved.library import Library
 from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.features.clusters.forgetting import ForgetDialog
 from kafkalab.ui.features.clusters.start_page import StartPage
+from kafkalab.ui.features.groups.skip_dialog import SkipDialog
 from kafkalab.ui.model.core.applications import NOT_RUNNING
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import Link
@@ -183,6 +188,62 @@ def test_skipped_records_and_resolved_problems_are_listed_again_until_they_are_c
     use_program(shop_options(home), home, first)
     use_program(shop_options(home), home, second)
     assert incidents_file.read_incidents(path) == StoredIncidents()
+
+
+RETRIES_FOR_EVER = """
+import os, time, traceback
+from confluent_kafka import Consumer
+consumer = Consumer({"bootstrap.servers": os.environ["BROKERS"], "group.id": "billing", "auto.offset.reset": "earliest",
+                     "enable.auto.commit": False})
+consumer.subscribe(["orders"])
+try:
+    while True:
+        message = consumer.poll(1)
+        while message is not None and message.value() == b"bad":
+            try:
+                raise ValueError(f"cannot bill orders-0@{message.offset()}")
+            except ValueError:
+                traceback.print_exc()
+            time.sleep(0.5)
+        if message is not None:
+            consumer.commit(asynchronous=False)
+finally:
+    consumer.close()
+"""
+
+
+def test_a_record_that_blocks_a_service_can_be_skipped_after_a_restart(home: Path) -> None:
+    (home / "billing.py").write_text(RETRIES_FOR_EVER, encoding="utf-8")
+
+    def first(user: User) -> Steps:
+        yield user.sees("shop")
+        assert not (yield from user.do(call("create_topic", "orders", 1, 1)))
+        servers = user.session.gateway.bootstrap_servers()
+        producer = Producer({"bootstrap.servers": servers})
+        for value in (b"good", b"bad", b"good"):
+            producer.produce("orders", value)
+        yield lambda: producer.flush(0) == 0
+        launcher = user.session.window.context.services.launcher
+        yield lambda: not launcher.why_not
+        saved = SavedRun(RememberedRun(command=(sys.executable, "billing.py"), directory=str(home)))
+        launcher.add([saved])
+        launcher.launch(saved, dict(os.environ), {"BROKERS": servers})
+        yield lambda: any(finding.kind == "repeated-exception" and finding.group for finding in user.session.cluster.findings)
+
+    def second(user: User) -> Steps:
+        yield user.sees("shop")
+        context = user.session.window.context
+        yield lambda: context.findings.earlier and "billing" in context.cluster.groups and context.cluster.groups["billing"].partitions
+        assert not context.findings.resolved()
+        (skipping,) = (action for action in context.findings.earlier[0].actions if action.action == "skip")
+        context.notice_handlers["skip"](skipping.subject)
+        dialog = user.dialog(SkipDialog)
+        assert dialog.offset.text() == "1"
+        dialog.reject()
+
+    options = replace(shop_options(home), identify_processes=True)
+    use_program(options, home, first)
+    use_program(options, home, second)
 
 
 def test_an_attached_cluster_keeps_its_resolved_problems_beside_its_entry(home: Path) -> None:

@@ -28,6 +28,7 @@ from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.evidence import offsets_words
+from kafkalab.ui.model.ranking.of_blockers import BlockerKey
 from kafkalab.ui.shell.changes.members import RemoveMembersButton, advice_for
 from kafkalab.ui.shell.changes.parts import chooser, text_field
 from kafkalab.ui.shell.changes.query import Query
@@ -80,7 +81,8 @@ class SkipDialog(EmptyGroupDialog):
         self.partition = chooser(tr("Partition"))
         self.partition.addItems([str(each) for each in self._partitions])
         self.partition.setCurrentIndex(self._partitions.index(partition or _longest_waiting(self._group, self._partitions)))
-        is_preselected = is_chosen or _is_proven(context.cluster, group_id, self._partition, offset)
+        was_proven = offset is not None and BlockerKey(group_id, *self._partition, offset) in context.findings.memory.blockers
+        is_preselected = is_chosen or was_proven or _is_proven(context.cluster, group_id, self._partition, offset)
         self._needs_offset = partition is not None and not is_preselected
         self.offset = text_field(tr("Offset"), tr("Offset to skip") if self._needs_offset else tr("Next record"))
         self.offset.setText(str(offset) if is_preselected else "")

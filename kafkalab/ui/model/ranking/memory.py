@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.findings.recent import Recent
-from kafkalab.analysis.incidents import StoredDismissal, StoredIncidents, StoredResolved, StoredSkip, StoredText
+from kafkalab.analysis.incidents import StoredBlocker, StoredDismissal, StoredIncidents, StoredResolved, StoredSkip, StoredText
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr_message
@@ -16,6 +16,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.listings.findings import labeled_message
 from kafkalab.ui.model.listings.skips import counted_skips, is_unrepaired, skipped_ms, urgency
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
+from kafkalab.ui.model.ranking.of_blockers import BlockerKey, is_passed, present_blockers
 from kafkalab.ui.model.ranking.of_skips import SkipKey
 from kafkalab.ui.model.ranking.resent import ResentRecords
 from kafkalab.ui.model.why import CountOf
@@ -37,6 +38,7 @@ class IncidentMemory:
         self.resent: Final = ResentRecords()
         self.resolved: list[Resolved] = []
         self.skips: list[Finding] = []
+        self.blockers: dict[BlockerKey, StoredBlocker] = {}
         self._earlier_dismissals: dict[str, int] = {}
         self._dismissals: Recent[str, int] = Recent(DISMISSALS_MAX)
         """The ``events`` of each dead-letter topic's entry when it was dismissed, keyed by topic id."""
@@ -47,19 +49,22 @@ class IncidentMemory:
     def restore(self, stored: StoredIncidents) -> None:
         """Take over what earlier runs have stored. Call it once."""
         self.resolved = [_restored(number, each) for number, each in enumerate(stored.resolved)]
-        self.restore_skips(stored)
+        self.restore_findings(stored)
         self.resent.restore(stored.resends)
         self._earlier_dismissals = {each.topic_id: each.end_offsets for each in reversed(stored.dismissals)}
         self._dismissals.update(self._earlier_dismissals)
 
-    def restore_skips(self, stored: StoredIncidents) -> None:
-        """Take over the skipped records, which a new cluster process does not know."""
+    def restore_findings(self, stored: StoredIncidents) -> None:
+        """Take over the skipped and the blocking records, which a new cluster process does not know."""
         self.skips = [each.restored() for each in stored.skips]
+        self.blockers = {BlockerKey.of(each): each for each in stored.blockers}
 
     def note_dismissal(self, cluster: ClusterModel, entry: Entry) -> None:
         if isinstance(entry.key, SkipKey):
             for finding in entry.findings:
                 self._dismissed_skips[finding.key] = _SkipDismissal(cluster.now_ms, entry.events)
+        elif isinstance(entry.key, BlockerKey):
+            self.blockers.pop(entry.key, None)
         elif isinstance(entry.key, CountOf) and entry.key.kind == "skipped":
             self._ledger_dismissed_ms = cluster.now_ms
         elif topic_id := _dead_letter_topic_id(cluster, entry):
@@ -79,6 +84,7 @@ class IncidentMemory:
         """Forget the entries of earlier runs."""
         self.resolved = []
         self.skips = []
+        self.blockers = {}
         self.on_change()
 
     def to_store(self, cluster: ClusterModel, resolved: Iterable[Resolved]) -> StoredIncidents:
@@ -88,11 +94,16 @@ class IncidentMemory:
         found += counted_skips(cluster, self._ledger_dismissed_ms)
         skips = {(finding.key, skipped_ms(finding)): finding for finding in found if not self.is_skip_dismissed(finding, cluster.now_ms)}
         labeled = (replace(finding, text=labeled_message(cluster, finding)) for finding in skips.values())
+        blockers = {BlockerKey.of(each): each for each in present_blockers(cluster)}
+        for key, blocker in self.blockers.items():
+            if not is_passed(cluster, blocker):
+                blockers.setdefault(key, blocker)
         return StoredIncidents(
             resolved=tuple(map(_stored, resolved)),
             skips=tuple(map(StoredSkip.of, sorted(labeled, key=urgency))),
             resends=self.resent.to_store(),
             dismissals=tuple(StoredDismissal(topic_id=key, end_offsets=events) for key, events in reversed(self._dismissals.items())),
+            blockers=tuple(blockers.values()),
         )
 
 

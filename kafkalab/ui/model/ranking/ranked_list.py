@@ -20,6 +20,7 @@ from kafkalab.ui.model.ranking.earlier import is_of_earlier_start
 from kafkalab.ui.model.ranking.entry import Entry, Resolved
 from kafkalab.ui.model.ranking.memory import IncidentMemory
 from kafkalab.ui.model.ranking.of_applications import application_entries
+from kafkalab.ui.model.ranking.of_blockers import blocker_entries
 from kafkalab.ui.model.ranking.of_cluster import OUTAGE, cluster_entries, outage_at
 from kafkalab.ui.model.ranking.of_group_statuses import resolved_statuses, status_entries
 from kafkalab.ui.model.ranking.of_groups import group_entries
@@ -157,6 +158,8 @@ class RankedList:
             if not self._is_dismissed(entry):
                 is_earlier = is_of_earlier_start(self._cluster, entry, self.memory.skips)
                 (self._earlier if is_earlier else self._entries).append(entry)
+        if not self.is_hidden:
+            self._earlier += blocker_entries(self._cluster, self.memory.blockers.values())
         self._marks = {}
         for entry in self._entries:
             if entry.rank is not Rank.ADVICE:

@@ -192,6 +192,45 @@ def test_skipped_records_survive_restarts_until_they_are_dismissed(model, findin
     assert not restart(later).earlier
 
 
+@pytest.fixture
+def blocked(model, findings, restart):
+    """The list of a later run, after an application was stopped while it kept failing on its next record."""
+    tell(model, "stuck", cause("repeated-exception", next_offset(model), is_record_proven=True))
+    return restart(restart(findings))
+
+
+def next_offset(model):
+    return model.groups["billing"].partitions["orders", 0].committed
+
+
+def test_a_blocking_record_survives_restarts_as_an_earlier_problem(model, blocked):
+    (entry,) = blocked.earlier
+    assert {action.action: action.subject for action in entry.actions} == {
+        "record": ("orders", 0, next_offset(model)),
+        "skip": ("billing", "orders", 0, next_offset(model)),
+    }
+    assert entry not in blocked.entries
+
+
+@pytest.mark.parametrize("change", ["committed", "records deleted", "topic recreated", "dismissed"])
+def test_a_blocking_record_is_forgotten(model, blocked, change):
+    if change == "committed":
+        model.groups["billing"].partitions["orders", 0].committed += 1
+    elif change == "records deleted":
+        model.partition("orders", 0).leader_replica.log_start_offset = next_offset(model) + 1
+    elif change == "topic recreated":
+        model.topics["orders"].topic_id = "another"
+    else:
+        blocked.dismiss(blocked.earlier[0])
+    assert not blocked.earlier
+    assert not blocked.memory.to_store(model, []).blockers
+
+
+def test_a_record_that_blocks_again_is_listed_once(model, blocked):
+    tell(model, "stuck", cause("repeated-exception", next_offset(model), is_record_proven=True))
+    assert not blocked.earlier
+
+
 def count_skip(model, start, total):
     """Report that the group has sought past two records."""
     step = lg.LedgerStep(model.now_ms + 1, 1, 0, start + 2, "indexer")

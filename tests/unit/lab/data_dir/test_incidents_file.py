@@ -44,8 +44,13 @@ def test_format_1_is_read():
     assert incidents.dismissals == (StoredDismissal(topic_id=LETTERS, end_offsets=3),)
 
 
+def test_a_blocking_record_is_read():
+    (blocker,) = read_incidents(SAMPLE.with_name("incidents-with-blockers.json")).blockers
+    assert (blocker.group, blocker.topic, blocker.partition, blocker.offset) == ("billing", "orders", 0, 1)
+
+
 def test_format_1_is_written():
-    assert json.loads(encode_incidents(read_incidents(SAMPLE))) == json.loads(SAMPLE.read_bytes())
+    assert json.loads(encode_incidents(read_incidents(SAMPLE))) == json.loads(SAMPLE.read_bytes()) | {"blockers": []}
 
 
 @pytest.mark.parametrize(
