@@ -61,7 +61,7 @@ def latest_version(facts: Facts, subject: str) -> dict[str, Any]:
 def avro_field(name: str, type_names: str, default: str) -> dict[str, object]:
     """Build a field from a type such as ``null,string``, and a default in JSON. A string needs no quotes.
 
-    :raises FormatError: if the default does not have the first type. The registry would not check that.
+    :raises FormatError: if the default does not have the first type, as Avro before 1.12 requires. The registry would not check that.
     """
     types = type_names.split(",")
     field: dict[str, object] = {"name": name, "type": types if len(types) > 1 else types[0]}
@@ -70,7 +70,8 @@ def avro_field(name: str, type_names: str, default: str) -> dict[str, object]:
         with suppress(ValueError, RecursionError):
             field["default"] = json.loads(default)
         if type(field["default"]) is not _DEFAULT_TYPES.get(types[0]):
-            raise FormatError(translatable("The default must have the first of the field's types, which is {type}.").format(type=types[0]))
+            text = translatable("In this lesson, the default must have the first of the field's types, which is {type}.")
+            raise FormatError(text.format(type=types[0]))
     return field
 
 

@@ -410,8 +410,8 @@
       <translation>{subject} 서브젝트에 버전이 없습니다.</translation>
     </message>
     <message>
-      <source>The default must have the first of the field's types, which is {type}.</source>
-      <translation>기본값은 필드의 첫 번째 타입인 {type}이어야 합니다.</translation>
+      <source>In this lesson, the default must have the first of the field's types, which is {type}.</source>
+      <translation>이 레슨에서 기본값은 필드의 첫 번째 타입인 {type}이어야 합니다.</translation>
     </message>
     <message>
       <source>The registry rejected the schema. {reason}</source>
