@@ -34,6 +34,11 @@ class Program:
         self._process.kill()
         self._process.wait()
 
+    def stop(self) -> None:
+        """Ask the process to exit, and wait until it has."""
+        self._process.terminate()
+        self._process.wait(4 * WAIT_S)
+
     def restart(self) -> None:
         """Kill and restart the process."""
         self.kill()
