@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, TopicPartition
 from kafkalab.engine.replica.partition_reads import ReadPartition, read
-from kafkalab.engine.telemetry.frameworks import is_restorer, is_state_backup
+from kafkalab.engine.telemetry.frameworks import is_main_consumer, is_restorer, is_state_backup
 from kafkalab.engine.telemetry.identity import UNRESOLVED_INSTANCE, ClientIdentity, is_named
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
@@ -47,6 +47,8 @@ class Gate(NamedTuple):
     name: str
     """Selects the application, as in a rule."""
     ranges: Mapping[TopicPartition, OpenRange]
+    hides_backlog: bool = False
+    """Whether Kafka Streams is told that its partitions end at the gate. A task processes nothing while another of its inputs has lag."""
 
 
 class GatedReader(NamedTuple):
@@ -61,6 +63,8 @@ class GatedReader(NamedTuple):
     reads_committed: bool
     idle_ms: float = 0.0
     """For how long it has had no Fetch request."""
+    overlooks_backlog: bool = False
+    """Whether it is a stream thread that has not been told of the records that wait."""
 
 
 class Delivery(NamedTuple):
@@ -151,11 +155,16 @@ class StepGates:
         offset = item.fetch_offset
         opened = state.gate.ranges.get(key)
         end_offset = opened.end_offset if opened is not None and opened.admits(partition.topic_id, identity.instance, offset) else offset
-        result = _read_before(end_offset, partition, fetch, item, max_bytes, min_one)
+        is_stream_thread = is_main_consumer(_context(fetch).client_id)
+        hides_backlog = is_stream_thread and state.gate.hides_backlog
+        read_gated = _read_as_if_last if hides_backlog else _read_before
+        result = read_gated(end_offset, partition, fetch, item, max_bytes, min_one)
         if result is not None and (records := result["records"]):
             offset = partition.log.end_of_read(offset, records)  # type: ignore[arg-type]
             state.deliveries.append(Delivery(key, item.fetch_offset, offset, self._clock.wall_ms()))
         reader = GatedReader(key, partition.topic_id, identity.application, identity.instance, offset, fetch.read_committed)
+        if is_stream_thread and offset < partition.high_watermark:
+            reader = reader._replace(overlooks_backlog=hides_backlog or item.sent_high_watermark <= offset)
         state.fetches[connection.id].readers[key] = reader
         return result
 
@@ -182,9 +191,25 @@ def _read_before(
     result = read(partition, fetch, item, max_bytes, min_one, end_offset)
     if result is not None and not result["records"] and _is_kafka_go(fetch):
         # It takes an empty response below the high watermark for a broken connection.
-        result["high_watermark"] = min(result["high_watermark"], item.fetch_offset)
-        result["last_stable_offset"] = min(result["last_stable_offset"], item.fetch_offset)
+        _lower_watermarks(result, item.fetch_offset)
     return result
+
+
+def _read_as_if_last(
+    end_offset: int, partition: HostedPartition, fetch: FetchOperation, item: FetchItem, max_bytes: int, min_one: bool
+) -> PartitionResponse | None:
+    """Read as if the partition ended at ``end_offset``."""
+    # Repeat the watermark in every response, because the client replaces it with the true one after a ListOffsets request.
+    item.sent_high_watermark = -1
+    result = read(partition, fetch, item, max_bytes, min_one, end_offset)
+    if result is not None:
+        _lower_watermarks(result, end_offset)
+    return result
+
+
+def _lower_watermarks(result: PartitionResponse, end_offset: int) -> None:
+    result["high_watermark"] = min(result["high_watermark"], end_offset)
+    result["last_stable_offset"] = min(result["last_stable_offset"], end_offset)
 
 
 def _is_kafka_go(fetch: FetchOperation) -> bool:

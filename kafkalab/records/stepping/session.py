@@ -50,10 +50,13 @@ class Session:
         self._running_step: OpenStep | None = None
         self._broke_before: RecordPosition | None = None
         """Like a debugger, the next continuation passes the place at which the last one stopped."""
+        self._hides_backlog = False
+        self._latest_step: OpenStep | None = None
+        """The backlog is hidden once this has been delivered."""
 
     @property
     def gate(self) -> Gate:
-        return Gate(self.name, dict(self._positions.ranges))
+        return Gate(self.name, dict(self._positions.ranges), self._hides_backlog)
 
     @property
     def is_continuing(self) -> bool:
@@ -67,6 +70,10 @@ class Session:
     def knows_all_partitions(self) -> bool:
         """Whether it has fetched from all that are assigned to it, so that the oldest waiting record is known."""
         return self.surroundings.assigned <= self._positions.readers.keys() and self._is_all_readable
+
+    @property
+    def overlooks_backlog(self) -> bool:
+        return any(reader.overlooks_backlog for readers in self._positions.readers.values() for reader in readers)
 
     @property
     def level(self) -> SteppingLevel:
@@ -119,7 +126,20 @@ class Session:
     def step(self, count: int) -> OpenStep:
         """Open the gate for the first waiting records."""
         offsets = self._open(self.waiting.records[:count])
-        return self.history.open(self.waiting.shown[count - 1], count, offsets)
+        self._latest_step = self.history.open(self.waiting.shown[count - 1], count, offsets)
+        return self._latest_step
+
+    def hide_backlog_if_delivered(self) -> bool:
+        """Let Kafka Streams process what it has received without waiting for its other inputs. Return whether the gate has changed."""
+        if self._hides_backlog or self._latest_step is None or not self._latest_step.is_delivered:
+            return False
+        self._hides_backlog = True
+        return True
+
+    def show_backlog(self) -> None:
+        """Report the true end of each partition, until a later step has been delivered."""
+        self._hides_backlog = False
+        self._latest_step = None
 
     def resume(self, break_before: str) -> None:
         self._is_break = self._reader.matcher(break_before)
@@ -165,6 +185,7 @@ class Session:
             self._running_step = self.history.open(self._reader.shown(last), count, offsets)
         else:
             self.history.extend(self._running_step, self._reader.shown(last), count, offsets)
+        self._latest_step = self._running_step
         return True
 
     def result(self, break_before: str | None) -> Steps:

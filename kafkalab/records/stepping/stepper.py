@@ -30,6 +30,8 @@ POLL_S: Final = 0.01
 """The pause while a caller waits, or while records are delivered at full speed."""
 FIRST_FETCHES_S: Final = 2.0
 """How long a step waits for the fetches from the other assigned partitions, which may have older records."""
+SHOW_BACKLOG_S: Final = 5.0
+"""How long several records wait until Kafka Streams knows of them. It takes two fetches, unless the program is at a breakpoint."""
 SESSIONS_MAX: Final = 20
 """The steps of an application are kept after its stepping has ended, until this many others have followed."""
 REPORTS_MAX: Final = 1_000
@@ -86,6 +88,7 @@ class Stepper:
             self._refresh()
 
     def stop(self, name: str) -> None:
+        self._show_backlog(name)
         self._flush()
         with self._lock:
             session = self._find(name)
@@ -120,6 +123,8 @@ class Stepper:
 
     def step(self, name: str, last: RecordPosition | None, timeout_s: float) -> Step:
         """Deliver the oldest waiting record, or all up to ``last``. Wait for it to exist, and then for the application to fetch it."""
+        if last is not None:
+            self._show_backlog(name)
         deadline = time.monotonic() + timeout_s
         step = self._open_step(name, last, deadline)
         while not step.is_delivered and time.monotonic() < deadline and not self._closing.wait(POLL_S):
@@ -129,6 +134,7 @@ class Stepper:
             return step.as_step()
 
     def resume(self, name: str, break_before: str) -> None:
+        self._show_backlog(name)
         self._flush()
         with self._lock:
             self._stepping(name).resume(break_before)
@@ -158,6 +164,26 @@ class Stepper:
         surroundings = surroundings_of(name, (), self._hub.view())
         if surroundings.share_groups and not surroundings.groups:
             raise HostError(SHARE_REFUSAL.format(app=name, group=min(surroundings.share_groups)))
+
+    def _show_backlog(self, name: str) -> None:
+        """Prepare to deliver several records at once, by waiting until Kafka Streams knows which of its inputs have lag.
+
+        Otherwise, it would join the records in the order in which the brokers respond, and not by timestamp.
+        """
+        with self._lock:
+            session = self._find(name)
+            if session is None or not session.is_on or session.is_continuing:
+                return
+            session.show_backlog()
+            self._send_gates()
+        deadline = time.monotonic() + SHOW_BACKLOG_S
+        while True:
+            with self._lock:
+                self._refresh()
+                if not session.overlooks_backlog:
+                    return
+            if time.monotonic() >= deadline or self._closing.wait(POLL_S * 5):
+                return
 
     def _open_step(self, name: str, last: RecordPosition | None, deadline: float) -> OpenStep:
         first_seen_s = None
@@ -223,6 +249,7 @@ class Stepper:
         view = self._hub.view()
         gates = self._gates.collect()
         has_moved = False
+        has_hidden = False
         for session in self._active:
             session.follow(gates.readers(session.name), view, gates.by_broker)
             for delivery in gates.deliveries(session.name):
@@ -235,8 +262,9 @@ class Stepper:
             session.facts.take_commits(view)
             session.facts.take_transactions(view)
             has_moved |= session.run_to_break()
+            has_hidden |= session.hide_backlog_if_delivered()
             session.list_waiting()
-        if has_moved:
+        if has_moved or has_hidden:
             self._send_gates()
         for session in self._active:
             if session.level != view.get(SteppingKey(session.name)):

@@ -110,6 +110,23 @@ def test_the_consumer_sees_the_true_end_of_the_log(lab, reader, topic):
     assert reader.consumer.get_watermark_offsets(TopicPartition(topic, 0), cached=True)[1] == 6
 
 
+def test_a_stream_thread_sees_the_log_end_at_the_gate_after_a_step(lab, topic):
+    lab.create_topic(topic, partitions=1)
+    write(lab, topic, [1, 2, 3])
+    lab.start_stepping(topic)
+    with closing(Reader(lab, topic, **{"client.id": "a-StreamThread-1-consumer"})) as reader:
+
+        def end_offset():
+            reader.poll()
+            return reader.consumer.get_watermark_offsets(TopicPartition(topic, 0), cached=True)[1]
+
+        waiting(lab, reader, 3)
+        lab.step(topic)
+        wait_for(lambda: end_offset() == 1, "the log seems to end after the step")
+        lab.stop_stepping(topic)
+        assert reader.wait_for(3) == [0, 1, 2]
+
+
 def test_running_to_a_record(lab, reader, topic):
     assert lab.step_to(reader.name, topic, 0, 2).record_count == 3
     assert reader.wait_for(3) == [0, 1, 2]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -42,6 +42,11 @@ VARIANTS: Final = {
     "repartition-exactly-once": Variant("repartition", ("processing.guarantee=exactly_once_v2",), LISTS),
     "source-table": Variant("table", ("topology.optimization=all",), PRICED, restored=1),
     "global-table": Variant("global", (), PRICED, restored=1),
+}
+RELEASES: Final[dict[str, Callable[[Lab], object]]] = {
+    "stop": lambda lab: lab.stop_stepping("billing"),
+    "step-to": lambda lab: lab.step_to("billing", "orders", 0, 3),
+    "continue": lambda lab: lab.continue_stepping("billing", 'value = "30"'),
 }
 
 
@@ -149,3 +154,41 @@ def test_state_is_restored_without_steps_and_input_waits(name: str, tmp_path: Pa
         assert lab.ledger("invoices").lost == 0
         assert lab.ledger("invoices").duplicated == 0
         assert [finding.kind for finding in lab.findings(app="billing")] == []
+
+
+def test_a_join_processes_a_step_while_its_other_input_waits(tmp_path: Path) -> None:
+    with billing_without_state(VARIANTS["source-table"], tmp_path) as billing:
+        billing.write("orders", 3)
+        billing.write("prices", 20)
+        billing.write("orders", 4)
+        billing.lab.start_stepping("billing")
+        billing.restore()
+        assert billing.waiting(3) == ["3", "20", "4"]
+        billing.lab.step("billing")
+        assert billing.invoices(3)[2:] == ("3 at 10",)
+        billing.lab.step("billing")
+        billing.lab.step("billing")
+        assert billing.invoices(4)[2:] == ("3 at 10", "4 at 20")
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_records_that_are_released_together_are_joined_by_timestamp(release: str, tmp_path: Path) -> None:
+    with billing_without_state(VARIANTS["source-table"], tmp_path, brokers=2) as billing:
+        lab = billing.lab
+        lab.reassign("orders", 0, [1])
+        lab.reassign("prices", 0, [2])
+        billing.write("orders", 3)
+        billing.write("prices", 20)
+        billing.write("orders", 4)
+        billing.write("prices", 30)
+        billing.write("orders", 5)
+        lab.start_stepping("billing")
+        billing.restore()
+        billing.waiting(5)
+        lab.step("billing")
+        billing.invoices(3)
+        # Without the true lag, Streams would not wait for the slower broker.
+        rule = lab.add_rule("Fetch", app="billing", node=2, delay_ms=300, after_work=True)
+        lab.wait_for_hits(rule.id, 2)
+        RELEASES[release](lab)
+        assert billing.invoices(4)[2:4] == ("3 at 10", "4 at 20")
