@@ -145,9 +145,12 @@ class Stepper:
         return [session for session in self._sessions.values() if session.is_on]
 
     def _find(self, name: str) -> Session | None:
-        """Find a session by its own name, or by another name of its application."""
-        for session in sorted(self._sessions.values(), key=lambda session: (not session.is_on, session.name != name)):
-            applications = {session.name, *session.surroundings.applications}
+        """Find a session by its own name, or by another name of its application.
+
+        If two names were started before their application connected, only the first has its readers.
+        """
+        for session in sorted(self._sessions.values(), key=lambda each: (not each.is_on, not each.has_readers, each.name != name)):
+            applications = {session.name, *session.surroundings.applications, *session.surroundings.aliases}
             if any(is_named(name, each, tuple) for each in applications) or is_named(session.name, name, tuple):
                 return session
         return None

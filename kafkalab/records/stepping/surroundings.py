@@ -9,7 +9,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.frameworks import is_restorer, is_state_backup
-from kafkalab.engine.telemetry.identity import is_named
+from kafkalab.engine.telemetry.identity import framework_name, is_named
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey
 from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelView
@@ -30,6 +30,8 @@ class Surroundings(NamedTuple):
     transactional_ids: frozenset[str] = frozenset()
     changelogs: frozenset[str] = frozenset()
     """Those that it reads."""
+    aliases: frozenset[str] = frozenset()
+    """The ``application.id`` of a Kafka Streams program that was given another name, unless another application is connected under it."""
 
     @property
     def notes(self) -> tuple[str, ...]:
@@ -79,6 +81,7 @@ def surroundings_of(name: str, known: Collection[str], view: LevelView) -> Surro
         _run_ids({name, *applications}, instances, view),
         _transactional_ids(applications, view),
         frozenset(topic for level in own if not is_restorer(level.client_id) for topic, _ in level.reads if is_state_backup(topic)),
+        frozenset(framework_name(level.client_id) for level in own) - {"", *(level.application for level in connections)},
     )
 
 

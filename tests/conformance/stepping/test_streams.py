@@ -192,3 +192,20 @@ def test_records_that_are_released_together_are_joined_by_timestamp(release: str
         lab.wait_for_hits(rule.id, 2)
         RELEASES[release](lab)
         assert billing.invoices(4)[2:4] == ("3 at 10", "4 at 20")
+
+
+@pytest.mark.parametrize("started", [("worker",), ("billing", "worker")], ids=["own name", "both names"])
+def test_a_named_program_is_also_stepped_by_its_application_id(
+    started: tuple[str, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """``kafkalab run --step`` names a program after its command."""
+    monkeypatch.setenv("KAFKALAB_APPLICATION", "worker")
+    with billing_without_state(VARIANTS["classic"], tmp_path) as billing:
+        billing.write("orders", 3, 4)
+        billing.lab.wait_for_status("worker", "exited")
+        for name in started:
+            billing.lab.start_stepping(name)
+        billing.restore()
+        assert billing.waiting(2) == ["3", "4"]
+        assert billing.lab.step("billing").record.value == "3"
+        assert billing.lab.step("worker").record.value == "4"
