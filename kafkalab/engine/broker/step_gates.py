@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, TopicPartition
 from kafkalab.engine.replica.partition_reads import ReadPartition, read
-from kafkalab.engine.telemetry.frameworks import is_main_consumer, is_restorer, is_state_backup
+from kafkalab.engine.telemetry.frameworks import is_main_consumer, is_restorer, restores_from
 from kafkalab.engine.telemetry.identity import UNRESOLVED_INSTANCE, ClientIdentity, is_named
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
@@ -148,14 +148,15 @@ class StepGates:
         self, state: _GateState, partition: HostedPartition, fetch: FetchOperation, item: FetchItem, max_bytes: int, min_one: bool
     ) -> PartitionResponse | None:
         key = partition.topic_partition
-        if key.topic in INTERNAL_TOPICS or is_state_backup(key.topic):
+        ctx = _context(fetch)
+        if key.topic in INTERNAL_TOPICS or restores_from(ctx.client_id, key.topic):
             return read(partition, fetch, item, max_bytes, min_one)
-        connection = _context(fetch).connection
+        connection = ctx.connection
         identity = connection.identity
         offset = item.fetch_offset
         opened = state.gate.ranges.get(key)
         end_offset = opened.end_offset if opened is not None and opened.admits(partition.topic_id, identity.instance, offset) else offset
-        is_stream_thread = is_main_consumer(_context(fetch).client_id)
+        is_stream_thread = is_main_consumer(ctx.client_id)
         hides_backlog = is_stream_thread and state.gate.hides_backlog
         read_gated = _read_as_if_last if hides_backlog else _read_before
         result = read_gated(end_offset, partition, fetch, item, max_bytes, min_one)

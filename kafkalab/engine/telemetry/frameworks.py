@@ -24,6 +24,8 @@ GLOBAL_CONSUMER: Final = "-global-consumer"
 RESTORE_CONSUMER: Final = "-restore-consumer"
 """The client id suffix of the consumer that restores state stores from their changelogs."""
 
+_GOKA_PROCESSOR: Final = "goka-processor-"
+_GOKA_TABLE: Final = "-table"
 _REPARTITION: Final = "-repartition"
 _FOREIGN_KEY_JOIN: Final = re.compile(
     r"-(subscription-(registration|response)|KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\d+)-topic$"
@@ -77,6 +79,15 @@ def is_restorer(client_id: str) -> bool:
 def is_state_backup(topic: str) -> bool:
     """Whether a stream processor reads a topic only to restore its state. Faust names it like Kafka Streams, and Quix Streams does not."""
     return is_changelog(topic) or topic.startswith("changelog__")
+
+
+def restores_from(client_id: str, topic: str) -> bool:
+    """Whether a client reads a topic only to restore its state.
+
+    A Goka processor's default client id names its group, and Goka refuses that group's table as an input.
+    """
+    is_group_table = topic.endswith(_GOKA_TABLE) and client_id == _GOKA_PROCESSOR + topic.removesuffix(_GOKA_TABLE)
+    return is_group_table or is_state_backup(topic)
 
 
 def is_repartition_topic(topic: str, application_id: str | None = None) -> bool:

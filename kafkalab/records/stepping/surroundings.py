@@ -8,9 +8,9 @@ from typing import NamedTuple
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.frameworks import is_restorer, is_state_backup
+from kafkalab.engine.telemetry.frameworks import is_restorer, is_state_backup, restores_from
 from kafkalab.engine.telemetry.identity import framework_name, is_named
-from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey
+from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, GroupKey
 from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelView
 
@@ -80,9 +80,14 @@ def surroundings_of(name: str, known: Collection[str], view: LevelView) -> Surro
         frozenset(neighbors),
         _run_ids({name, *applications}, instances, view),
         _transactional_ids(applications, view),
-        frozenset(topic for level in own if not is_restorer(level.client_id) for topic, _ in level.reads if is_state_backup(topic)),
+        _changelogs(own),
         frozenset(framework_name(level.client_id) for level in own) - {"", *(level.application for level in connections)},
     )
+
+
+def _changelogs(connections: Iterable[ConnectionLevel]) -> frozenset[str]:
+    consumers = [level for level in connections if not is_restorer(level.client_id)]
+    return frozenset(topic for level in consumers for topic, _ in level.reads if restores_from(level.client_id, topic))
 
 
 def _partitions(assignment: Iterable[tuple[str, int]]) -> list[TopicPartition]:

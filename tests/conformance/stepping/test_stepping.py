@@ -4,7 +4,7 @@ import json
 import subprocess
 import sys
 import time
-from contextlib import ExitStack, closing, suppress
+from contextlib import ExitStack, closing, contextmanager, suppress
 
 import pytest
 from confluent_kafka import Consumer, Producer, TopicPartition
@@ -210,6 +210,33 @@ def test_a_changelog_is_not_gated_and_a_note_says_so(lab, reader, topic, pattern
     assert reader.wait_for(2) == [0, 1]
     assert changelog in wait_for(lambda: lab.steps(reader.name).notes or None, "the note")[0]
     assert {record.topic for record in waiting(lab, reader, 6).waiting} == {topic}
+
+
+@contextmanager
+def table_reader(lab, name, client_id):
+    """A stepping application that reads the two records of the topic NAME-table, without joining its group."""
+    table = f"{name}-table"
+    lab.create_topic(table, partitions=1)
+    write(lab, table, [1, 2])
+    lab.start_stepping(name)
+    with closing(Reader(lab, table, name, **{"client.id": client_id})) as reader:
+        reader.consumer.unsubscribe()
+        reader.consumer.assign([TopicPartition(table, 0, 0)])
+        yield reader
+    lab.stop_stepping(name)
+
+
+def test_a_goka_processor_restores_its_group_table_and_a_note_says_so(lab, topic):
+    with table_reader(lab, topic, f"goka-processor-{topic}") as reader:
+        assert reader.wait_for(2) == [0, 1]
+        assert f"{topic}-table" in wait_for(lambda: lab.steps(topic).notes or None, "the note")[0]
+
+
+@pytest.mark.parametrize("client_id", ["{}", "goka-processor-other"])
+def test_another_reader_of_a_table_topic_is_gated(lab, topic, client_id):
+    with table_reader(lab, topic, client_id.format(topic)) as reader:
+        waiting(lab, reader, 2)
+        assert reader.poll() == []
 
 
 def test_an_aborted_transaction_is_listed(lab, reader):
