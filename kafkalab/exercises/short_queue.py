@@ -22,7 +22,9 @@ def main() -> None:
     length = int(sys.argv[1])
     del sys.argv[:2]
     script = Path(sys.argv[0]).resolve()
-    sys.path[0] = str(script.parent)
+    # An isolated Python does not put a script's directory on the path.
+    if Path(sys.path[0]).resolve() == Path(__file__).resolve().parent:
+        sys.path[0] = str(script.parent)
     import confluent_kafka
 
     for name in ("Producer", "SerializingProducer"):
