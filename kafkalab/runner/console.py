@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import threading
+import time
 from collections.abc import Callable, Sequence
 from typing import Final
 
@@ -29,6 +30,7 @@ class Console:
         self._has_work = threading.Event()
         self.buffers: Final = {name: OutputBuffer(BUFFER_BYTES, self._has_work.set) for name in names}
         self._splitters = {name: LineSplitter("stdout") for name in names}
+        self._active_s = dict.fromkeys(names, 0.0)
         width = max(map(len, names))
         self._prefixes = {name: f"{name:{width}} |" for name in names}
         if has_colors:
@@ -42,7 +44,7 @@ class Console:
     def say(self, name: str, text: str) -> None:
         """Print a notice about a service, after everything that it has printed."""
         with self._lock:
-            self._print(name, is_silent=True)
+            self._print(name, ends_line=True)
             self._write(f"{self._prefixes[name]} [{escape_controls(text)}]\n")
 
     def close(self) -> None:
@@ -53,16 +55,20 @@ class Console:
     def _print_all(self) -> None:
         is_last = False
         while not is_last:
-            is_silent = not self._has_work.wait(SILENCE_S)
+            self._has_work.wait(SILENCE_S)
             self._has_work.clear()
             is_last = self._is_closing
             with self._lock:
                 for name in self.buffers:
-                    self._print(name, is_silent=is_silent or is_last)
+                    self._print(name, ends_line=is_last)
 
-    def _print(self, name: str, *, is_silent: bool) -> None:
-        lines = self._splitters[name].split(self.buffers[name].take())
-        if is_silent:
+    def _print(self, name: str, *, ends_line: bool) -> None:
+        output = self.buffers[name].take()
+        lines = self._splitters[name].split(output)
+        now_s = time.monotonic()
+        if output.chunks:
+            self._active_s[name] = now_s
+        if ends_line or now_s - self._active_s[name] >= SILENCE_S:
             lines += self._splitters[name].flush()
         if lines:
             self._write("".join(self._formatted(name, line) for line in lines))
