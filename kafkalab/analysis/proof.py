@@ -11,6 +11,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition, StackSample
 
 MAY_BE_CAUSE: Final = translatable("It may be the cause.")
+MAY_HAVE_CAUSED: Final = translatable("may have caused {exception}")
 ALREADY_COMMITTED: Final = translatable("Its offset is already committed, so a restart from the committed offset skips the record.")
 MAY_BE_COMMITTED: Final = translatable("If it failed on a committed record, that one is skipped for good.")
 
@@ -18,7 +19,6 @@ MAY_BE_COMMITTED: Final = translatable("If it failed on a committed record, that
 _PROOFS: Final = {
     "offset": translatable("Its output names the record at {place}."),
     "variable": translatable("It was handling the record at {place}."),
-    "value": translatable("Only the record at {place} contains “{key}”."),
     "format": translatable("Only the record at {place} gives this {key} error."),
 }
 _REASONS: Final = {

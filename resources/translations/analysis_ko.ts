@@ -3528,6 +3528,10 @@
       <translation>이것이 원인일 수 있습니다.</translation>
     </message>
     <message>
+      <source>may have caused {exception}</source>
+      <translation>{exception}의 원인일 수 있음</translation>
+    </message>
+    <message>
       <source>Its offset is already committed, so a restart from the committed offset skips the record.</source>
       <translation>이 레코드의 오프셋은 이미 커밋되어, 커밋된 오프셋에서 다시 시작하면 이 레코드를 건너뜁니다.</translation>
     </message>
@@ -3542,10 +3546,6 @@
     <message>
       <source>It was handling the record at {place}.</source>
       <translation>{place} 레코드를 처리하던 중이었습니다.</translation>
-    </message>
-    <message>
-      <source>Only the record at {place} contains “{key}”.</source>
-      <translation>{place} 레코드에만 “{key}” 값이 있습니다.</translation>
     </message>
     <message>
       <source>Only the record at {place} gives this {key} error.</source>

@@ -4222,6 +4222,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/ranking/of_blockers.py</name>
+    <message>
+      <source>Show record</source>
+      <translation>레코드 보기</translation>
+    </message>
+    <message>
+      <source>Skip it…</source>
+      <translation>건너뛰기…</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/ranking/of_cluster.py</name>
     <message>
       <source>Schema registry</source>

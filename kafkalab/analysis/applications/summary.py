@@ -86,9 +86,9 @@ def summarize(
 
 
 def _without_earlier_causes(exceptions: tuple[ExceptionSummary, ...]) -> tuple[ExceptionSummary, ...]:
-    """An earlier start's exception explains nothing if the present start has printed one that does, or that proves a record."""
+    """An earlier start's exception explains nothing if the present start has printed one that does, or that singles out a record."""
     own = (each for each in exceptions if not each.is_of_earlier_start)
-    if not any(each.may_be_cause or each.is_record_proven for each in own):
+    if not any(each.may_be_cause or each.record is not None for each in own):
         return exceptions
     return tuple(each._replace(may_be_cause=False) if each.is_of_earlier_start else each for each in exceptions)
 

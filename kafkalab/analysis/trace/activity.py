@@ -183,10 +183,11 @@ def _exception_at(record: TracedRecord, reader: TracedReader, summary: Applicati
     for exception in summary.exceptions:
         # An earlier exception was about another record at this position, for example in a topic that has been recreated.
         is_earlier = record.written_ms is not None and exception.last_ms < record.written_ms - RUN_MS_MAX
-        if position in exception.proven_records and not is_earlier:
+        if position in exception.records and not is_earlier:
             latest = exception.latest
             message = latest.message.partition("\n")[0][:MESSAGE_LENGTH_MAX] if exception.record == position else ""
-            return TracedException(latest.type, message, "" if latest.location is None else str(latest.location))
+            location = "" if latest.location is None else str(latest.location)
+            return TracedException(latest.type, message, location, is_record_proven=position in exception.proven_records)
     return None
 
 

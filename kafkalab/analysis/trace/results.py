@@ -53,13 +53,15 @@ class TracedField(NamedTuple):
 
 
 class TracedException(NamedTuple):
-    """An exception that a reader has printed while it handled a record."""
+    """An exception of a reader, whose evidence singles out a record."""
 
     type: str
     message: str = ""
     """The first line. Empty if the exception has since been repeated, because the message may then be about another record."""
     location: str = ""
     """The line in the application's own code, such as ``main.py:42``."""
+    is_record_proven: bool = False
+    """Whether the record certainly caused it. Otherwise, the record is a suspect."""
 
 
 class TracedReader(NamedTuple):

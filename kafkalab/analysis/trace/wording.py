@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.analysis.drop_reasons import reason_words
+from kafkalab.analysis.proof import MAY_HAVE_CAUSED
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.engine.common.texts import counted, joined, one_line, translatable
 from kafkalab.engine.telemetry.drops import EXPIRED_WINDOW
@@ -38,11 +39,9 @@ def reader_words(record: TracedRecord, reader: TracedReader) -> str:
 
 def _exception_words(exception: TracedException) -> str:
     headline = ": ".join(filter(None, (exception.type.rpartition(".")[2], exception.message)))
-    return (
-        translatable("{exception} at {location}").format(exception=headline, location=exception.location)
-        if exception.location
-        else headline
-    )
+    if exception.location:
+        headline = translatable("{exception} at {location}").format(exception=headline, location=exception.location)
+    return headline if exception.is_record_proven else MAY_HAVE_CAUSED.format(exception=headline)
 
 
 def _progress_words(record: TracedRecord, reader: TracedReader) -> str:

@@ -23,7 +23,7 @@ import msgspec
 from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount, TopicLedger
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
-from kafkalab.analysis.trace.results import Trace, TracedReader, TracedRecord
+from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.analysis.why.chain import Chain
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.listing import Listing
@@ -104,6 +104,7 @@ _ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
     },
     Run: {"container": "", "previous_exit_status": None, "ran_out_of_memory": False, "kill_reason": "", "has_uncounted_output": False},
     Trace: {"older_offsets": 0, "is_over_budget": False},
+    TracedException: {"is_record_proven": False},
     TracedReader: {"skip_reason": "", "exception": None, "drop_reason": ""},
     TracedRecord: {"uncertain_originals": (), "replaced_originals": (), "fields": ()},
 }

@@ -69,7 +69,8 @@ def is_tool_reader(cluster: ClusterModel, reader: TracedReader) -> bool:
 def _tone(reader: TracedReader) -> Tone:
     if reader.state == "not-fetched" and reader.status in ("stopped", "stuck"):
         return Tone.ERROR
-    if reader.exception is not None and reader.state == "fetched" and reader.status in ("stopped", "stuck", "exited"):
+    has_failed = reader.exception is not None and reader.exception.is_record_proven
+    if has_failed and reader.state == "fetched" and reader.status in ("stopped", "stuck", "exited"):
         return Tone.ERROR
     if reader.drop_reason and reader.sent_to is None:
         return Tone.WARN

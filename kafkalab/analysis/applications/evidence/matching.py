@@ -1,7 +1,8 @@
 """Finds the records that fit an exception: by a value that it quotes, a field that it misses, or a format that it could not parse.
 
 A match is conclusive only if the exception itself states what is compared. A word that merely occurs in it gives a clue.
-Even a conclusive match is only a suspect, unless no other record gives the same parser error, or has the value that the failing line read.
+Even a conclusive match is only a suspect, unless no other record gives the same parser error. A quoted value is never proof, because the
+program may have computed it or looked it up for another record.
 """
 
 from __future__ import annotations
@@ -12,7 +13,6 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.evidence.contents import Contents
-from kafkalab.analysis.applications.evidence.field_access import plain_name, reads_field
 from kafkalab.analysis.applications.links import Match, RecordPart
 from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
 
@@ -37,10 +37,12 @@ _NO_INPUT: Final = re.compile(r"end of JSON input|end-of-input")
 _BAD_TOKEN: Final = re.compile(r"(?:invalid character|Unexpected token|Unexpected character|Unrecognized token) \(?'([ -&(-\[\]-~]{1,50})'")
 _ERROR_INDEX: Final = re.compile(r"\(char (\d+)\)")
 _NOT_UTF8: Final = re.compile(r"UnicodeDecodeError.*utf-?8", re.IGNORECASE)
-_QUOTES_CODE: Final = re.compile(r"has no attribute|is not defined|object is not|unsupported operand|not supported between|argument")
-_READS_RECORD: Final = re.compile(r"\.value\b|value_deserializer")
-_JSON_WORDS: Final = ("null", "true", "false")
-"""A parser quotes these as what it expected."""
+_AS_TEXT: Final = r"""\.decode\((?:['"](?i:utf-?8)['"])?\)"""
+_PARSES_VALUE: Final = re.compile(
+    rf"\bloads\(\w+\.value\(\)(?:{_AS_TEXT})?\)|\.value\(\){_AS_TEXT}|"
+    rf"value_deserializer ?= ?lambda (\w+): json\.loads\(\1(?:{_AS_TEXT})?\)"
+)
+"""A plain ``.value`` is not among these, because many objects other than records have such an attribute."""
 _WORDS_FOR_PART: Final = {"key": ("key",), "value": ("value", "deserializ"), "header": ("header",)}
 
 
@@ -60,54 +62,26 @@ def find_match(exception: PrintedException, fetched: Sequence[Contents], earlier
     best = best._replace(records=tuple(position for position in best.records if position in common))
     if not common:
         return None
-    return next((proof for proof in _proofs(exception, fetched, known) if proof.records == best.records and best.is_conclusive), best)
+    proof = _parser_proof(exception, known)
+    return proof if proof is not None and proof.records == best.records and best.is_conclusive else best
 
 
-def _proofs(exception: PrintedException, fetched: Sequence[Contents], known: Sequence[Contents]) -> Iterator[Match]:
-    """Yield the matches that exactly one of all known records has. A handled record counts too, because a worker may still have it."""
+def _parser_proof(exception: PrintedException, known: Sequence[Contents]) -> Match | None:
+    """Find the only record that gives the very same error. A handled record counts too, because a worker may still have it."""
     same_error = [record for record in known if record.parser_error and record.parser_error == exception.message]
-    # Any text that is not JSON fails alike at its first character, so the failing line must show that it parsed a record.
-    if len(same_error) == 1 and (same_error[0].json_error_index != 0 or _parses_only_record(exception)):
-        yield Match("format", (same_error[0].position,), quote="JSON" if same_error[0].is_utf8 else "UTF-8", is_proof=True)
-    if _is_about_null(exception) or _QUOTES_CODE.search(exception.message):
-        return
-    names = {name for record in known for _, fields in record.objects[1:] for name in fields}
-    values = [match for match in _by_value(exception, known) if match.is_conclusive and match.quote not in (*names, *_JSON_WORDS)]
-    if values and len(common := set.intersection(*(set(match.records) for match in values))) == 1:
-        others = [record for record in known if record.position not in common]
-        for match in values:
-            is_only_source = set(match.records) == common and not any(_has_variant(record, match.quote) for record in others)
-            if is_only_source and _reads_value(exception, match.quote, fetched):
-                yield match._replace(is_proof=True)
+    if len(same_error) != 1 or not _parses_only_value(_statement_of(exception)):
+        return None
+    return Match("format", (same_error[0].position,), quote="JSON" if same_error[0].is_utf8 else "UTF-8", is_proof=True)
 
 
-def _reads_value(exception: PrintedException, value: str, fetched: Sequence[Contents]) -> bool:
-    """Whether the failing line reads the field that has a value. Otherwise the program may have looked the value up for another record."""
-    path = next((record.values[value] for record in fetched if value in record.values), None)
-    # For a record without the field, the value may be a default.
-    if path is None or any(record.lacks(path, counts_null=True) for record in fetched):
-        return False
-    return exception.location is not None and reads_field(exception.location, path[-1])
+def _parses_only_value(statement: str) -> bool:
+    """Whether a line parses a record's value as it arrived, and nothing else. An inner payload or a response can give the same error."""
+    rest, count = _PARSES_VALUE.subn("", statement)
+    return count == 1 and "(" not in rest.replace("print(", "")
 
 
 def _statement_of(exception: PrintedException) -> str:
     return "" if exception.location is None else exception.location.statement
-
-
-def _parses_only_record(exception: PrintedException) -> bool:
-    statement = _statement_of(exception)
-    return _READS_RECORD.search(statement) is not None and statement.count("loads(") <= 1
-
-
-def _has_variant(record: Contents, value: str) -> bool:
-    """Whether a record has a value from which the program may have made the quoted one, as ``CHF`` from ``ch`` or ``" chf "``."""
-    quoted = value.casefold()
-    for other in record.values:
-        shorter, longer = sorted((other.casefold(), quoted), key=len)
-        # A number that is continued, as in ORD-1 and ORD-12, is another number.
-        if 2 * len(shorter) >= len(longer) and re.search(rf"(?<!\d){re.escape(shorter)}(?!\d)", longer):
-            return True
-    return False
 
 
 def _select(records: Sequence[Contents], fits: Callable[[Contents], bool]) -> tuple[RecordPosition, ...]:
@@ -195,13 +169,18 @@ def _by_field(exception: PrintedException, fetched: Sequence[Contents], known: S
     wanted = _wanted_fields(exception)
     if wanted is None:
         return
-    names = set(map(plain_name, wanted.names))
-    paths = sorted({path for record in known for path in record.paths if plain_name(path[-1]) in names})
+    names = set(map(_plain_name, wanted.names))
+    paths = sorted({path for record in known for path in record.paths if _plain_name(path[-1]) in names})
     lacking = [path for path in paths if any(record.lacks(path, counts_null=wanted.counts_null) for record in fetched)]
     if lacking:
         records = _select(fetched, lambda record: any(record.lacks(path, counts_null=wanted.counts_null) for path in lacking))
         path = lacking[0]
         yield Match("missing-field", records, wanted.is_conclusive, path[-1], path[-1] if len(path) > 1 else "")
+
+
+def _plain_name(name: str) -> str:
+    """Return the same name for ``seat_count``, ``seatCount`` and ``getSeatCount``."""
+    return re.sub(r"^get(?=[A-Z])|[_-]", "", name).lower()
 
 
 def _wanted_fields(exception: PrintedException) -> _Wanted | None:

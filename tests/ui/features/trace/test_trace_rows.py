@@ -5,7 +5,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin
-from kafkalab.analysis.trace.results import Trace, TracedField, TracedReader, TracedRecord, TraceSubject
+from kafkalab.analysis.trace.results import Trace, TracedException, TracedField, TracedReader, TracedRecord, TraceSubject
 from kafkalab.ui.features.trace import picture as picture_module
 from kafkalab.ui.features.trace import preview as preview_module
 from kafkalab.ui.features.trace.axis import Axis
@@ -96,6 +96,13 @@ def test_a_record_without_error_headers_is_a_dead_letter_if_its_topic_says_so(to
     shown = rows(ORDER, ORDER._replace(topic=topic))
     assert (shown[1].tone is Tone.ERROR) is is_marked
     assert (dead_letter_banner("k", shown) is not None) is is_marked
+
+
+@pytest.mark.parametrize(("is_proven", "tone"), [(True, Tone.ERROR), (False, Tone.WARN)])
+def test_only_a_proven_exception_makes_a_reader_red(is_proven, tone):
+    exception = TracedException("KeyError", is_record_proven=is_proven)
+    record = ORDER._replace(readers=(TracedReader("app", "g", "fetched", status="exited", exception=exception),))
+    assert rows(record)[0].readers[0].tone is tone
 
 
 def test_a_reader_with_a_warning_is_not_green():

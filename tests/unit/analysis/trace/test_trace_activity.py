@@ -359,13 +359,14 @@ def test_a_reader_has_the_exception_that_it_printed_for_the_record(brokers: Brok
     exception = ExceptionSummary(printed, 2, 5, 9, matching=(latest, possible), record=latest, records=(earlier, latest, possible))
     exception = exception._replace(proven_records=(earlier, latest))
     levels = {ApplicationKey("app"): ApplicationSummary(name="app", exceptions=(exception,))}
-    records = [traced(brokers, offset, levels=levels) for offset in (3, 7, 8)]
+    records = [traced(brokers, offset, levels=levels) for offset in (3, 7, 8, 9)]
     assert [record.readers[0].exception for record in records] == [
-        TracedException("KeyError", "", "main.py:42"),
-        TracedException("KeyError", "'CHF'", "main.py:42"),
+        TracedException("KeyError", "", "main.py:42", is_record_proven=True),
+        TracedException("KeyError", "'CHF'", "main.py:42", is_record_proven=True),
+        TracedException("KeyError", "", "main.py:42", is_record_proven=False),
         None,
     ]
-    assert f"{reader_words(records[1], records[1].readers[0]):s}" == snapshot
+    assert [f"{reader_words(record, record.readers[0]):s}" for record in records[1:3]] == snapshot
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.applications.evidence.exceptions import EXCEPTIONS_MAX
+from kafkalab.analysis.applications.summary import _without_earlier_causes
 from kafkalab.analysis.findings.causes import root_causes
 from kafkalab.analysis.findings.diagnoses.exceptions import ExceptionInOutput
 from kafkalab.analysis.findings.kinds import DIAGNOSES
@@ -27,6 +28,7 @@ from tests.unit.analysis.applications.world import Log
 
 LINE = CodeLocation("/shop/billing.py", 12, "charge", "/shop/billing.py", 12, ('RATES[order["currency"]]  # secret',))
 CHF = PrintedException("KeyError", "'CHF'", "python", LINE, 'File "/shop/billing.py", line 12, in charge\nKeyError: secret')
+HELD_CHF = CHF._replace(held_record=RecordPosition("orders", 0, 21))
 REFUSED = PrintedException("ConnectionError", "refused", "python", LINE._replace(line=20))
 
 
@@ -179,11 +181,15 @@ def test_an_exception_does_not_explain_a_hang_at_a_later_record(working, program
     assert working.summary.exceptions[0].may_be_cause is may_be_cause
 
 
-@pytest.mark.parametrize(("committed", "is_said"), [(20, False), (21, True)])
-def test_a_crash_says_whether_a_restart_skips_its_record(working, program, committed, is_said):
-    receive(working, "CHF", "EUR")
+@pytest.mark.parametrize(
+    ("exception", "committed", "is_said"),
+    [(HELD_CHF, 20, False), (HELD_CHF, 22, True), (CHF, 22, False)],
+    ids=["not committed", "committed", "a suspect"],
+)
+def test_a_crash_says_whether_a_restart_skips_its_record(working, program, exception, committed, is_said):
+    receive(working, "EUR", "CHF", "EUR")
     working.commit(committed)
-    program.print(CHF)
+    program.print(exception)
     program.end(1)
     assert (ALREADY_COMMITTED in working.summary.exceptions[0].explanation) is is_said
 
@@ -451,6 +457,15 @@ def test_a_record_from_the_hook_has_the_field_that_the_exception_quotes(working,
     program.print(CHF._replace(held_record=RecordPosition("orders", 0, offset)))
     working.run(1)
     assert working.summary.exceptions[0].field == field
+
+
+def test_an_earlier_starts_exception_gives_way_to_one_with_a_suspect(working, program):
+    program.print(REFUSED)
+    working.run(2)
+    (earlier,) = working.summary.exceptions
+    earlier = earlier._replace(is_of_earlier_start=True, may_be_cause=True)
+    present = earlier._replace(is_of_earlier_start=False, may_be_cause=False, record=RecordPosition("orders", 0, 21))
+    assert not any(each.may_be_cause for each in _without_earlier_causes((earlier, present)))
 
 
 def test_the_same_message_from_the_next_start_is_no_wrapper(working, program):

@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, Re
 from kafkalab.testing.incidents import earlier_exception_lines
 from kafkalab.testing.report import application_lines
 from kafkalab.ui.model.core.evidence import short_headline
-from tests.unit.analysis.applications.evidence.test_exceptions import CHF, LINE, REFUSED, Program, orders
+from tests.unit.analysis.applications.evidence.test_exceptions import CHF, HELD_CHF, LINE, REFUSED, Program, orders
 from tests.unit.analysis.applications.world import BAD, GOOD, Log
 
 NO_EMAIL = PrintedException("KeyError", "'email'", "python", LINE)
@@ -183,8 +183,9 @@ def test_the_traceback_of_ctrl_c_locates_a_hang(working, program, step, stack):
 @pytest.mark.parametrize(
     ("commits", "exception"),
     [
-        pytest.param([21], CHF, id="read again"),
-        pytest.param([21, 22], CHF, id="skipped"),
+        pytest.param([21], HELD_CHF, id="read again"),
+        pytest.param([21, 22], HELD_CHF, id="skipped"),
+        pytest.param([21, 22], CHF, id="suspect"),
         pytest.param([21], REFUSED, id="range"),
         pytest.param([21], CHF._replace(message="x" * 300 + " 'CHF' is the reason"), id="long message"),
     ],

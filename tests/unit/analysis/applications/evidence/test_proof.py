@@ -13,15 +13,17 @@ from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition, SecretMark, StackSample, StackSampled
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted
-from tests.unit.analysis.applications.evidence.test_exceptions import CHF, LINE, REFUSED, Program, orders
-from tests.unit.analysis.applications.evidence.test_matching import match, order
+from tests.unit.analysis.applications.evidence.test_exceptions import CHF, HELD_CHF, LINE, REFUSED, Program, orders
+from tests.unit.analysis.applications.evidence.test_matching import match, offsets, order
 from tests.unit.analysis.applications.evidence.test_position import NO_EMAIL, WITH_EMAIL, crash, named, program, summary_text
 from tests.unit.analysis.applications.world import BAD, GOOD
 
 __all__ = ["program"]
 
 AT_START = "JSONDecodeError: Expecting value: line 1 column 1 (char 0)"
-RATE = 'RATES[order["currency"]]'
+CUT = "JSONDecodeError: Unterminated string starting at: line 1 column 8 (char 7)"
+NOT_UTF8 = "UnicodeDecodeError: 'utf-8' codec can't decode byte 0xff in position 0: invalid start byte"
+PARSE = "order = json.loads(message.value())"
 IN_POOL = REFUSED._replace(text='File "/usr/lib/python3.11/concurrent/futures/thread.py", line 58, in run')
 
 
@@ -31,40 +33,54 @@ def say(program, text, **fields):
 
 
 @pytest.mark.parametrize(
-    ("headline", "statement", "culprit", "earlier", "is_proof"),
+    ("headline", "statement", "culprit"),
     [
-        ("KeyError: 'CHF'", RATE, order(currency="CHF"), [], True),
-        ("KeyError: 'CHF'", RATE, order(currency="CHF"), [order(currency="CHF")], False),
-        ("KeyError: 'CHF'", RATE, order(currency="CHF"), [order(country="CH")], False),
-        ("KeyError: 'CHF'", 'RATES[CURRENCY[order["country"]]]', order(currency="CHF"), [order(country="Switzerland")], False),
-        ("KeyError: 'CHF'", "RATES[currency]", order(currency="CHF"), [], False),
-        ("KeyError: 'CHF'", 'currency = order["currency"]\nRATES[currency]', order(currency="CHF"), [], True),
-        ("KeyError: 'CHF'", 'currency = CURRENCY[order["country"]]\nRATES[currency]', order(currency="CHF"), [], False),
-        ("KeyError: 'CHF'", 'paid = order["currency"]\nRATES[local]', order(currency="CHF"), [], False),
-        ("KeyError: 'CHF'", 'if abroad: code = local()\nelse: code = order["currency"]\nRATES[code]', order(currency="CHF"), [], False),
-        ("Error: no rate for 'CHF'", "String code = order.getCurrency();\nthrow noRate(code);", order(currency="CHF"), [], True),
-        ("KeyError: 'CHF'", "", order(currency="CHF"), [], False),
-        ("KeyError: 'SKU-7'", 'STOCK[item["sku"].upper()]', order(items=[{"sku": "SKU-7"}]), [], True),
-        ("KeyError: 'SKU-7'", 'STOCK[item["sku"].upper()]', order(items=[{"sku": "SKU-7"}]), [order(items=[{"sku": " sku-7"}])], False),
-        ("KeyError: 'ORD-12'", "PAID[order.id]", order(id="ORD-12"), [], True),
-        ('NumberFormatException: For input string: "two"', "parseInt(order.getSeatCount())", order(seat_count="two"), [], True),
-        ('NumberFormatException: For input string: "two"', "parseInt(record.value())", b"two", [], True),
-        ("KeyError: 'currency'", "", order("currency"), [], False),
-        ("AttributeError: 'Order' object has no attribute 'email'", "", order(channel="email"), [], False),
-        ("JSONDecodeError: Unterminated string starting at: line 1 column 8 (char 7)", "", b'{"id": "cut', [], True),
-        ("JSONDecodeError: Unterminated string starting at: line 1 column 90 (char 89)", "", b'{"id": "cut', [], False),
-        (AT_START, "json.loads(message.value())", b"oops", [], True),
-        (AT_START, "json.loads(json.loads(message.value())['payload'])", b"oops", [], False),
-        (AT_START, "response.json()", b"oops", [], False),
-        ("JsonParseException: Unexpected character ('<'): expected 'true' or 'false'", "", b"<a>true</a>", [], False),
+        ("KeyError: 'CHF'", 'RATES[order["currency"]]', order(currency="CHF")),
+        ("KeyError: 'CHF'", 'RATES[customer["currency"]]', order(currency="CHF")),
+        ("KeyError: 'CHF'", 'RATES[CURRENCY[order["country"]]]', order(currency="CHF")),
+        ("KeyError: 'CHF'", 'RATES[order.get("currency", "CHF")]', order(currency="CHF")),
+        ("KeyError: 'CHF'", "", order(currency="CHF")),
+        ("KeyError: 'SKU-7'", 'STOCK[item["sku"].upper()]', order(items=[{"sku": "SKU-7"}])),
+        ("KeyError: 'ORD-12'", "PAID[order.id]", order(id="ORD-12")),
+        ('NumberFormatException: For input string: "two"', "parseInt(order.getSeatCount())", order(seat_count="two")),
+        ('NumberFormatException: For input string: "two"', "parseInt(record.value())", b"two"),
+        ("KeyError: 'currency'", "", order("currency")),
+        ("AttributeError: 'Order' object has no attribute 'email'", "", order(channel="email")),
+        ("JsonParseException: Unexpected character ('<'): expected 'true' or 'false'", "", b"<a>true</a>"),
     ],
 )
-def test_what_proves_a_record(headline, statement, culprit, earlier, is_proof):
-    assert match(headline, [order(), culprit], statement, earlier).is_proof is is_proof
+def test_what_an_exception_quotes_makes_a_suspect(headline, statement, culprit):
+    found = match(headline, [order(), culprit], statement)
+    assert offsets(found) == [1]
+    assert not found.is_proof
 
 
-def test_a_value_that_may_be_another_records_default_is_no_proof():
-    assert not match("KeyError: 'CHF'", [order(currency="CHF"), order("currency")], 'RATES[order.get("currency", "CHF")]').is_proof
+@pytest.mark.parametrize(
+    ("headline", "statement", "culprit", "is_proof"),
+    [
+        (CUT, PARSE, b'{"id": "cut', True),
+        (CUT, PARSE, b'{"number": "cut', False),
+        (CUT, "", b'{"id": "cut', False),
+        (CUT, 'json.loads(order["payload"])', b'{"id": "cut', False),
+        (AT_START, PARSE, b"oops", True),
+        (AT_START, 'print(json.loads(message.value().decode("UTF-8"))["amount"])', b"oops", True),
+        (AT_START, "value_deserializer=lambda data: json.loads(data.decode()),", b"oops", True),
+        (AT_START, "value_deserializer=lambda data: json.loads(data[5:]),", b"oops", False),
+        (AT_START, "json.loads(json.loads(message.value())['payload'])", b"oops", False),
+        (AT_START, "Payment.parse_raw(json.loads(message.value())['payload'])", b"oops", False),
+        (AT_START, 'json.loads(message.value() or "")', b"oops", False),
+        (AT_START, "json.loads(envelope.value)", b"oops", False),
+        (AT_START, "response.json()", b"oops", False),
+        (NOT_UTF8, "text = message.value().decode()", b"\xff", True),
+        (NOT_UTF8, "print(message.key().decode(), message.value().decode())", b"\xff", False),
+    ],
+)
+def test_the_same_parser_error_is_proof_if_the_line_parses_only_the_value(headline, statement, culprit, is_proof):
+    assert match(headline, [order(), culprit], statement).is_proof is is_proof
+
+
+def test_a_parser_error_that_an_earlier_record_gives_too_is_no_proof():
+    assert not match(AT_START, [order(), b"oops"], PARSE, [b"none"]).is_proof
 
 
 def test_a_missing_field_makes_a_suspect(working, program, snapshot):
@@ -97,9 +113,11 @@ def test_the_traceback_of_another_script_has_not_ended_the_process(working, comm
     assert working.summary.exceptions[0].has_ended_process is has_ended_process
 
 
-def test_the_findings_of_a_proven_record_say_so(working, program):
-    crash(program, orders("EUR", "CHF", "EUR"), [], CHF)
-    assert {finding.is_record_proven for finding in working.findings.values()} == {True}
+@pytest.mark.parametrize(("exception", "is_proven"), [(HELD_CHF, True), (CHF, False)], ids=["seen by the hook", "quoted"])
+def test_the_findings_say_whether_their_record_is_proven(working, program, exception, is_proven):
+    crash(program, orders("EUR", "CHF", "EUR"), [], exception)
+    assert named(working) == {21}
+    assert {finding.is_record_proven for finding in working.findings.values()} == {is_proven}
 
 
 def test_the_only_record_in_a_range_is_not_proven(working, program):
