@@ -96,9 +96,10 @@ class Link(NamedTuple):
 
     def added_to(self, summary: ExceptionSummary) -> ExceptionSummary:
         """Replace what a summary says about the records of its latest occurrence."""
-        records = [*summary.records, *filter(None, [self.record])]
-        proven = [*summary.proven_records, *filter(None, [self.record if self.is_proven else None])]
         match = self.match
+        held = summary.latest.held_record if match is not None and match.evidence == "variable" else None
+        records = [*summary.records, *filter(None, [held, self.record])]
+        proven = [*summary.proven_records, *filter(None, [held, self.record if self.is_proven else None])]
         return summary._replace(
             explanation=joined((self.explanation, _wrapper_sentence(summary.latest)), " "),
             fetched=self.fetched[:RANGES_MAX],

@@ -113,6 +113,13 @@ class PrintedException(NamedTuple):
     """Whether it was uncaught in a thread other than the main one, which does not end the process."""
     discarded: tuple[OffsetRange, ...] = ()
     """The records that its log line says were discarded, as Spring's does when it gives up on a record or a batch."""
+    newer_held_record: RecordPosition | None = None
+    """Another record on which the Python hook has since seen the process fail in the same way. Only one of the two may get printed."""
+
+    @property
+    def last_held_record(self) -> RecordPosition | None:
+        """The record on which the process has last failed in this way, as seen by the Python hook."""
+        return self.newer_held_record or self.held_record
 
     @property
     def headline(self) -> str:

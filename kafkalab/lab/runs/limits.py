@@ -100,6 +100,7 @@ def _exception(exception: PrintedException) -> PrintedException:
         text=shortened(exception.text, TRACE_LENGTH_MAX),
         named_record=_position(exception.named_record),
         held_record=_position(exception.held_record),
+        newer_held_record=_position(exception.newer_held_record),
         discarded=tuple(filter(_is_range, exception.discarded[:RANGES_MAX])),
         pid=exception.pid if _is_pid(exception.pid) else None,
         secret_marks=_marks(exception.secret_marks),

@@ -14,12 +14,12 @@ from kafkalab.analysis.stacks.choice import choose_sample
 from kafkalab.analysis.stacks.held_records import held_record
 from kafkalab.analysis.stacks.python_threads import read_python_stack
 from kafkalab.analysis.stacks.threads import ThreadSample
-from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
+from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition, StackSample
 from kafkalab.lab.runs.sources import Sources
 from kafkalab.runner.python_hook.injected._kafkalab_hook import ADDRESS_VARIABLE
 from kafkalab.runner.python_hook.injected._kafkalab_hook.breakpoints import DIRECTORY_VARIABLE
 from kafkalab.runner.python_hook.server import HookServer
-from kafkalab.runner.python_hook.sightings import Sightings
+from kafkalab.runner.python_hook.sightings import Sighting, Sightings
 from kafkalab.runner.python_hook.statements import Statements
 
 INJECTED_DIRECTORY: Final = Path(__file__).with_name("injected")
@@ -63,14 +63,23 @@ class PythonHook:
         sighting = self._sightings.take(exception)
         if sighting is None:
             return exception
-        frames = self._statements.add_to(sighting.exception.frames, sighting.process.started_s)
-        return exception._replace(held_record=held_record(frames), pid=sighting.process.pid)
+        exception = exception._replace(pid=sighting.process.pid)
+        held = self._record_of(sighting)
+        # The program may have logged that occurrence to a file, and printed only a later one.
+        newest = self._sightings.newest_after(sighting, exception)
+        newer = held if newest is None else self._record_of(newest)
+        if newer is None:
+            return exception
+        return exception._replace(held_record=held, newer_held_record=None if newer == held else newer)
 
     def close(self) -> None:
         """Stop listening. Processes that are still running continue without the hook."""
         self._closing.set()
         self._server.close()
         shutil.rmtree(self.copy, ignore_errors=True)
+
+    def _record_of(self, sighting: Sighting) -> RecordPosition | None:
+        return held_record(self._statements.add_to(sighting.exception.frames, sighting.process.started_s))
 
     def _threads(self, pid: int) -> list[ThreadSample]:
         response = self._server.request_stacks(pid, RESPONSE_TIMEOUT_S)

@@ -49,8 +49,8 @@ class Sightings:
     def take(self, printed: PrintedException) -> Sighting | None:
         """Remove and return the sighting of a printed exception.
 
-        The order decides only between exceptions with the same type, line and message. If it is off because one was printed twice or not at
-        all, the result is still an occurrence that reads the same.
+        The order decides only between exceptions with the same type, line and message. It is off if one was printed twice or not at
+        all, so ask ``newest_after`` for the occurrence that certainly came last.
         """
         message = digest(printed.message)
         with self._lock:
@@ -63,6 +63,13 @@ class Sightings:
             is_ambiguous = len(matches) > 1 and any(sighting.exception.message is None for sighting in matches)
             self._remove(matches if is_ambiguous else _up_to(chosen, matches))
         return None if is_ambiguous else chosen
+
+    def newest_after(self, taken: Sighting, printed: PrintedException) -> Sighting | None:
+        """Return the last of the same process's equal exceptions that are still waiting."""
+        message = digest(printed.message)
+        with self._lock:
+            own = (sighting for sighting in reversed(self._waiting) if sighting.process == taken.process and sighting.at_s >= taken.at_s)
+            return next((sighting for sighting in own if _matches(sighting, printed, message)), None)
 
     def _remove(self, sightings: list[Sighting]) -> None:
         removed = set(map(id, sightings))

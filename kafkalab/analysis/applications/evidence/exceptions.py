@@ -185,7 +185,7 @@ class ExceptionTracker:
         is_stand_in = main is tracked.stand_in
         for event in output.unclaimed:
             if not is_stand_in or output.shown_unclaimed is None or event.at_ms > output.shown_unclaimed.at_ms:
-                held = event.exception.held_record
+                held = event.exception.last_held_record
                 _count(main, event, Link(match=None if held is None else Match("variable", (held,), is_proof=True)), tracked.run)
         output.shown_unclaimed = output.unclaimed[-1]
         if not is_stand_in:

@@ -74,5 +74,6 @@ def _stated(exception: PrintedException, instance: Instance) -> Iterator[Match]:
     topics = {reading.topic for reading in instance.application.readings.values()}
     if exception.named_record is not None and exception.named_record.topic in topics:
         yield Match("offset", (exception.named_record,), is_proof=True)
-    if exception.held_record is not None and exception.held_record.topic in topics:
-        yield Match("variable", (exception.held_record,), is_proof=True)
+    held = exception.last_held_record
+    if held is not None and held.topic in topics:
+        yield Match("variable", (held,), is_proof=True)

@@ -67,8 +67,12 @@ class Message:
     @cached_property
     def record(self) -> RecordPosition | None:
         """The record that the message names, or on which the program has failed."""
-        failed = self.exception and (self.exception.held_record or self.exception.named_record)
-        return failed or record_named_in(self.text)
+        exception = self.exception
+        if exception is None:
+            return record_named_in(self.text)
+        # With a newer record, it is unknown which of the two this stack trace is about.
+        held = exception.held_record if exception.newer_held_record is None else None
+        return held or exception.named_record or record_named_in(self.text)
 
     def is_continued_by(self, row: OutputRow, traces: StackTraces) -> bool:
         if row.source == "mark" or len(self.rows) >= ENTRY_LINES_MAX:

@@ -181,6 +181,12 @@ def test_a_stack_trace_links_to_the_record_that_the_hook_saw(output):
     assert output.rows()[0].message.record == record
 
 
+def test_a_stack_trace_that_may_be_about_a_newer_record_links_to_neither(output):
+    exception = KEY_ERROR._replace(held_record=RecordPosition("commands", 0, 7), newer_held_record=RecordPosition("commands", 0, 9))
+    output.add(printed(1_000, *TRACEBACK), exception_printed(1_000, exception))
+    assert output.rows()[0].message.record is None
+
+
 def test_like_exceptions_that_were_read_at_once_link_to_no_record(output):
     exceptions = [exception_printed(1_000, KEY_ERROR._replace(held_record=RecordPosition("commands", 0, offset))) for offset in (7, 8)]
     output.add(printed(1_000, *TRACEBACK, "between", *TRACEBACK), *exceptions)

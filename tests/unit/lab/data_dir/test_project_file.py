@@ -103,6 +103,11 @@ def test_how_an_exception_was_handled_is_read(tmp_path: Path) -> None:
     assert crash.exception.discarded == (("orders", 0, 4, 9),)
 
 
+def test_a_crash_keeps_the_last_record_that_the_hook_saw(tmp_path: Path) -> None:
+    (crash,) = read_back(tmp_path, Path(__file__).with_name("project-with-newer-record.json").read_bytes()).crashes
+    assert crash.exception.last_held_record == ("orders", 0, 3)
+
+
 def test_an_oversized_command_is_left_out(tmp_path: Path) -> None:
     small = RememberedRun(command=("node",))
     project = RememberedProject(runs=(RememberedRun(command=("x" * SIZE_MAX_BYTES,)), small))

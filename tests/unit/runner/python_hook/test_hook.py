@@ -182,6 +182,30 @@ def test_names_the_argument_of_a_task_whose_exception_is_logged_later(tmp_path: 
     assert [exception.held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 1)]
 
 
+@pytest.mark.parametrize(
+    "ending", ["raise", "traceback.print_exc(); break", "print(traceback.format_exc(), file=sys.stderr); break"], ids=lambda text: text[:9]
+)
+def test_an_equal_exception_that_went_to_a_file_is_not_taken_for_the_last(tmp_path: Path, hook: PythonHook, ending: str) -> None:
+    program = f"""
+        import logging, os, sys, traceback
+        from fetched import records
+
+        logging.basicConfig(filename=os.devnull)
+
+        for message in records(4):
+            try:
+                1 / (message.offset() % 2 - 1)
+            except ZeroDivisionError:
+                if message.offset() == 3:
+                    {ending}
+                logging.exception("skipped")
+    """
+
+    _, _, stderr = run(write(tmp_path, program), hook)
+
+    assert [exception.last_held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 3)]
+
+
 def test_locates_a_hung_task(tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import asyncio

@@ -459,6 +459,15 @@ def test_a_record_from_the_hook_has_the_field_that_the_exception_quotes(working,
     assert working.summary.exceptions[0].field == field
 
 
+def test_a_crash_is_on_the_last_record_that_the_hook_saw_failing(working, program):
+    receive(working, "EUR", "CHF", "CHF")
+    program.print(HELD_CHF._replace(newer_held_record=RecordPosition("orders", 0, 22)))
+    program.end(1)
+    (exception,) = working.summary.exceptions
+    assert exception.record.offset == 22
+    assert [record.offset for record in exception.proven_records] == [21, 22]
+
+
 def test_an_earlier_starts_exception_gives_way_to_one_with_a_suspect(working, program):
     program.print(REFUSED)
     working.run(2)
