@@ -95,12 +95,16 @@ class NeverCommits(ClientDiagnosis):
             has_left = self._has_left(client, group, sent.instance)
             waited_ms = self.cluster.now_ms - sent.at_ms
             had_time = sent.instance.last_ms - sent.at_ms >= self.AUTO_COMMIT_MS
-            has_exited = sent.instance.has_exited and had_time and not self.cluster.excuses(client.application, self.AUTO_COMMIT_MS)
+            could_commit = had_time and not self.cluster.excuses(client.application, self.AUTO_COMMIT_MS)
+            is_overdue = waited_ms >= self.COMMITS_WITHIN_MS and not self.cluster.excuses(client.application, self.COMMITS_WITHIN_MS)
+            has_exited = sent.instance.has_exited and (could_commit or is_overdue)
             has_ended = has_left or has_exited
             if has_ended or group in self._committing:
                 del self._sent[client, group]
-            is_overdue = waited_ms >= self.COMMITS_WITHIN_MS and not self.cluster.excuses(client.application, self.COMMITS_WITHIN_MS)
             if group in self._committing or not (has_ended or is_overdue):
+                continue
+            # A crash before the first auto-commit shows nothing about how the program commits.
+            if sent.instance.has_failed and not had_time and not has_left:
                 continue
             # A consumer that keeps failing on its first records has nothing to commit.
             reading = sent.instance.application.readings.get((group, sent.topic))

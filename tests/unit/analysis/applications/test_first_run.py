@@ -78,6 +78,24 @@ def test_a_library_that_fetches_in_the_background_leaves_a_doubt_about_the_first
     assert ranks(new) == [Rank.UNCERTAIN]
 
 
+def test_a_process_that_failed_before_it_could_commit_is_not_said_to_never_commit(new):
+    receive_first_records(new, PREFETCHING)
+    new.exit(1)
+    new.run(20)
+    new.group("Empty")
+    new.run(20)
+    assert "never-commits" not in new.findings
+
+
+def test_the_handler_of_a_process_that_has_exited_is_not_blocked(new, snapshot):
+    receive_first_records(new, PREFETCHING)
+    new.exit(0)
+    new.run(20)
+    finding = new.findings["never-commits"]
+    assert finding.candidates == ()
+    assert finding.text == snapshot
+
+
 def test_further_fetches_show_that_a_java_handler_has_returned(new):
     receive_first_records(new, JAVA)
     assert new.run(60, lambda: fetch_nothing(new)) == ["ok"]
