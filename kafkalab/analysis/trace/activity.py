@@ -180,7 +180,8 @@ def _exception_at(record: TracedRecord, reader: TracedReader, summary: Applicati
     if record.is_lost or reader.state in ("not-fetched", "skipped"):
         return None
     position = RecordPosition(record.topic, record.partition, record.offset)
-    for exception in summary.exceptions:
+    proven_first = sorted(summary.exceptions, key=lambda each: position not in each.proven_records)
+    for exception in proven_first:
         # An earlier exception was about another record at this position, for example in a topic that has been recreated.
         is_earlier = record.written_ms is not None and exception.last_ms < record.written_ms - RUN_MS_MAX
         if position in exception.records and not is_earlier:

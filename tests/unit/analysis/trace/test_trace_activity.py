@@ -369,6 +369,16 @@ def test_a_reader_has_the_exception_that_it_printed_for_the_record(brokers: Brok
     assert [f"{reader_words(record, record.readers[0]):s}" for record in records[1:3]] == snapshot
 
 
+def test_a_suspicion_does_not_hide_the_exception_that_a_record_has_caused(brokers: Brokers) -> None:
+    brokers.ask(0)
+    brokers.give(0, 20)
+    records = (RecordPosition("orders", 0, 3),)
+    suspected = ExceptionSummary(PrintedException("KeyError", "", "python"), 1, 5, 9, records=records)
+    proven = ExceptionSummary(PrintedException("ValueError", "", "python"), 1, 5, 9, records=records, proven_records=records)
+    levels = {ApplicationKey("app"): ApplicationSummary(name="app", exceptions=(suspected, proven))}
+    assert traced(brokers, 3, levels=levels).readers[0].exception.type == "ValueError"
+
+
 @pytest.mark.parametrize(
     ("offset", "group", "logged_ms", "reason"),
     [(4, "billing", 5, NULL_KEY), (5, "billing", 5, ""), (4, "audit", 5, ""), (4, "billing", -1_000, "")],
