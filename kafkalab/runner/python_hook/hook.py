@@ -67,7 +67,7 @@ class PythonHook:
         held = self._record_of(sighting)
         # The program may have logged that occurrence to a file, and printed only a later one.
         newest = self._sightings.newest_after(sighting, exception)
-        newer = held if newest is None else self._record_of(newest)
+        newer = held if newest is sighting else self._record_of(newest)
         if newer is None:
             return exception
         return exception._replace(held_record=held, newer_held_record=None if newer == held else newer)

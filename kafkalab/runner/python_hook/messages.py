@@ -46,3 +46,5 @@ class Report(Struct):
     is_printed: bool
     """False if it was only formatted, so that it may never reach the output."""
     chain: list[ReportedException]
+    ends_process: bool = False
+    """Whether it is uncaught in the main thread."""

@@ -25,6 +25,7 @@ class Sighting(NamedTuple):
     exception: ReportedException
     location: CodeLocation | None
     is_printed: bool
+    ends_process: bool
     at_s: float
 
 
@@ -41,7 +42,7 @@ class Sightings:
         with self._lock:
             for exception in report.chain:
                 location = own_location((Frame(frame.path, frame.line, frame.function) for frame in exception.frames), "python")
-                self._waiting.append(Sighting(process, exception, location, report.is_printed, self._clock()))
+                self._waiting.append(Sighting(process, exception, location, report.is_printed, report.ends_process, self._clock()))
                 self._frame_count += len(exception.frames)
             while len(self._waiting) > SIGHTINGS_MAX or self._frame_count > FRAMES_KEPT_MAX:
                 self._frame_count -= len(self._waiting.popleft().exception.frames)
@@ -64,12 +65,13 @@ class Sightings:
             self._remove(matches if is_ambiguous else _up_to(chosen, matches))
         return None if is_ambiguous else chosen
 
-    def newest_after(self, taken: Sighting, printed: PrintedException) -> Sighting | None:
-        """Return the last of the same process's equal exceptions that are still waiting."""
+    def newest_after(self, taken: Sighting, printed: PrintedException) -> Sighting:
+        """Return the last of a process's equal exceptions, which may be the taken one. Workers that fail after a crash do not count."""
         message = digest(printed.message)
         with self._lock:
-            own = (sighting for sighting in reversed(self._waiting) if sighting.process == taken.process and sighting.at_s >= taken.at_s)
-            return next((sighting for sighting in own if _matches(sighting, printed, message)), None)
+            own = [sighting for sighting in self._waiting if sighting.process == taken.process and sighting.at_s >= taken.at_s]
+        equal = [taken, *(sighting for sighting in own if _matches(sighting, printed, message))]
+        return next((sighting for sighting in equal if sighting.ends_process), equal[-1])
 
     def _remove(self, sightings: list[Sighting]) -> None:
         removed = set(map(id, sightings))

@@ -206,6 +206,32 @@ def test_an_equal_exception_that_went_to_a_file_is_not_taken_for_the_last(tmp_pa
     assert [exception.last_held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 3)]
 
 
+def test_a_worker_that_fails_after_the_crash_is_not_taken_for_it(tmp_path: Path, hook: PythonHook) -> None:
+    program = """
+        import logging, os, threading
+        from fetched import records
+
+        logging.basicConfig(filename=os.devnull)
+
+        def handle(message):
+            1 / (message.offset() % 2 - 1)
+
+        def work(message):
+            threading.main_thread().join()
+            try:
+                handle(message)
+            except ZeroDivisionError:
+                logging.exception("skipped")
+
+        threading.Thread(target=work, args=(records(4)[3],)).start()
+        handle(records(4)[1])
+    """
+
+    _, _, stderr = run(write(tmp_path, program), hook)
+
+    assert [exception.last_held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 1)]
+
+
 def test_locates_a_hung_task(tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import asyncio

@@ -60,8 +60,9 @@ def _wrap_hook(link: Link, names: dict[str, Any], name: str, default_name: str) 
     @wraps(original)
     def hook(*args: Any) -> None:
         # sys passes the type, the exception and the traceback. threading passes them as one tuple.
-        details = args[0] if len(args) == 1 else args
-        _report(link, details[1], None, is_printed=True)
+        is_thread = len(args) == 1
+        details = args[0] if is_thread else args
+        _report(link, details[1], None, is_printed=True, ends_process=not is_thread)
         _printing_threads.add(_get_ident())
         try:
             original(*args)
@@ -73,10 +74,10 @@ def _wrap_hook(link: Link, names: dict[str, Any], name: str, default_name: str) 
         names[default_name] = hook
 
 
-def _report(link: Link, error: Any, formatted: TracebackException | None, *, is_printed: bool) -> None:
+def _report(link: Link, error: Any, formatted: TracebackException | None, *, is_printed: bool, ends_process: bool = False) -> None:
     try:
         if link.is_open and issubclass(type(error), BaseException) and _has_room_on_stack():
-            link.report({"is_printed": is_printed, "chain": _describe_chain(error, formatted)})
+            link.report({"is_printed": is_printed, "ends_process": ends_process, "chain": _describe_chain(error, formatted)})
     except Exception:
         pass  # The program is about to print its own exception, and must not get another.
 
