@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable
 from typing import Final, NamedTuple
 
@@ -37,6 +37,7 @@ class Sightings:
         self._lock = threading.Lock()
         self._waiting: deque[Sighting] = deque()
         self._frame_count = 0
+        self._taken_pids: deque[int] = deque(maxlen=SIGHTINGS_MAX)
 
     def add(self, process: Greeting, report: Report) -> None:
         with self._lock:
@@ -60,9 +61,14 @@ class Sightings:
             if not matches:
                 return None
             recent = [sighting for sighting in matches if sighting.at_s >= matches[-1].at_s - PRINTING_DELAY_S_MAX]
+            # Processes take turns, because the rest of one's exceptions may have gone to a file.
+            turns = Counter(self._taken_pids)
+            recent.sort(key=lambda sighting: turns[sighting.process.pid])
             chosen = next((sighting for sighting in recent if sighting.is_printed), recent[0])
             is_ambiguous = len(matches) > 1 and any(sighting.exception.message is None for sighting in matches)
-            self._remove(matches if is_ambiguous else _up_to(chosen, matches))
+            own = [sighting for sighting in matches if sighting.process == chosen.process]
+            self._remove(matches if is_ambiguous else _up_to(chosen, own))
+            self._taken_pids.append(chosen.process.pid)
         return None if is_ambiguous else chosen
 
     def newest_after(self, taken: Sighting, printed: PrintedException) -> Sighting:

@@ -29,6 +29,17 @@ def test_equal_exceptions_are_matched_in_order_and_once() -> None:
     assert [taken_pid(sightings) for _ in range(3)] == [1, 2, None]
 
 
+def test_a_process_with_unprinted_exceptions_does_not_take_those_of_another() -> None:
+    sightings = Sightings(lambda: 0)
+    for _ in range(3):
+        see(sightings, 1)
+    taken_pid(sightings)
+    see(sightings, 2)
+    see(sightings, 2)
+
+    assert [taken_pid(sightings) for _ in range(5)] == [2, 1, 2, 1, None]
+
+
 @pytest.mark.parametrize(
     "other", [PRINTED._replace(type="Late"), PRINTED._replace(message="cash"), PRINTED._replace(location=CodeLocation("billing.py", 17))]
 )
