@@ -64,6 +64,8 @@ def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
         lab.wait_until_held()
         lab.flush_telemetry()
         yield lab
+        # librdkafka's close() can hang if it has to serve the first assignment itself.
+        wait_for(lambda: consumer.poll(0) or consumer.assignment() or None, "the assignment")
         consumer.close()
         lab.clear_rules()
         producer.flush(WAIT_S)
