@@ -430,6 +430,16 @@ def test_the_demo_traffic_is_switched_and_set(qtbot: QtBot, window: MainWindow, 
     assert not gateway.workload_running
 
 
+@pytest.mark.parametrize("action", ["traffic.start", "traffic.toggle"])
+def test_the_demo_traffic_waits_for_the_cluster(qtbot: QtBot, window: MainWindow, gateway: CommandGateway, action: str) -> None:
+    assert window.context.bootstrap
+    with qtbot.waitSignal(gateway.finished):
+        # The result is delivered by the event loop, so the command is still in progress on the next line.
+        gateway.start_cluster()
+        assert not window.registry[action].isEnabled()
+    assert window.registry[action].isEnabled()
+
+
 def test_the_bootstrap_address_is_copied(qtbot: QtBot, window: MainWindow) -> None:
     qtbot.mouseClick(window.top_bar.bootstrap, Qt.MouseButton.LeftButton)
     assert QGuiApplication.clipboard().text() == "127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094"

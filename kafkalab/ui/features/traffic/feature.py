@@ -66,10 +66,13 @@ class SampleTraffic(QObject):
         context.changed.connect(self._refresh)
 
     def _why_no_toggle(self) -> str:
-        switches = ("start_workload", "start_workload_if_unused", "stop_workload", RESET_DEMO)
-        if any(command.name in switches for command in self._gateway.under_way):
+        under_way = {command.name for command in self._gateway.under_way}
+        if under_way & {"start_workload", "start_workload_if_unused", "stop_workload", RESET_DEMO}:
             return tr("The demo traffic is starting or stopping.")
-        return "" if self._context.bootstrap else tr("The cluster is still starting.")
+        # A broker has an address while it is still loading its logs.
+        if "start_cluster" in under_way or not self._context.bootstrap:
+            return tr("The cluster is still starting.")
+        return ""
 
     def _why_no_start(self) -> str:
         return tr("The demo traffic is already running.") if self._gateway.workload_running else self._why_no_toggle()
