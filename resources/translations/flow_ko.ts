@@ -1634,12 +1634,16 @@
       <translation>P{number}에 전송</translation>
     </message>
     <message>
-      <source>The record may have been stored.</source>
-      <translation>레코드가 저장되었을 수 있습니다.</translation>
+      <source>The cluster is still starting.</source>
+      <translation>클러스터가 아직 시작 중입니다.</translation>
     </message>
     <message>
       <source>Nothing was written.</source>
       <translation>아무것도 쓰지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>The record may have been stored.</source>
+      <translation>레코드가 저장되었을 수 있습니다.</translation>
     </message>
     <message>
       <source>The topic has a schema. Use Write record to see an example or choose another format.</source>

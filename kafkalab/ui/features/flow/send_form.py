@@ -129,6 +129,9 @@ class SendForm(QWidget):
         if known is None or self._job is not None or not self.is_offered or self._context.gateway.why_not():
             return
         topic, gateway = self.topic, self._context.gateway
+        if not gateway.access().bootstrap_servers:
+            self._context.tell(f"{tr('The cluster is still starting.')}\n{tr('Nothing was written.')}", error=True)
+            return
         key, value, survey = self.key.text() or None, self.value.text(), survey_of(self._context, topic)
         partition = self._chosen_partition
         # Reuse the producer so that its producer id stays the same, as in a real application. The producer is returned to the cache only
