@@ -1634,10 +1634,6 @@
       <translation>P{number}에 전송</translation>
     </message>
     <message>
-      <source>The cluster is still starting.</source>
-      <translation>클러스터가 아직 시작 중입니다.</translation>
-    </message>
-    <message>
       <source>Nothing was written.</source>
       <translation>아무것도 쓰지 않았습니다.</translation>
     </message>

@@ -16,6 +16,10 @@
       <translation>진단 결과 지우기</translation>
     </message>
     <message>
+      <source>The cluster is not running.</source>
+      <translation>클러스터가 실행 중이 아닙니다.</translation>
+    </message>
+    <message>
       <source>Start the demo traffic</source>
       <translation>데모 트래픽 시작</translation>
     </message>
@@ -322,13 +326,6 @@
     <message>
       <source>joining</source>
       <translation>참여 중</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/bridge/programs.py</name>
-    <message>
-      <source>The cluster is not running.</source>
-      <translation>클러스터가 실행 중이 아닙니다.</translation>
     </message>
   </context>
   <context>

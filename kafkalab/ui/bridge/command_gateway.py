@@ -192,6 +192,10 @@ class CommandGateway(QObject):
         except HostError:
             return ClusterAccess()
 
+    def why_no_address(self) -> str:
+        """Explain why the app's own clients have nowhere to connect, or return an empty string. Topics can be displayed before they do."""
+        return "" if self.access().bootstrap_servers else tr("The cluster is not running.")
+
     def ways_in(self) -> tuple[ConnectionInstructions, ...]:
         """The addresses for local and remote clients. Empty until the cluster has started."""
         try:

@@ -13,7 +13,7 @@ from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
-from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.workload.programs.presets import PARTITIONS, PRESETS, ProgramPreset, free_name
@@ -88,8 +88,7 @@ class Programs(QObject):
         if len(self.all) + added > PROGRAMS_MAX:
             return tr_message(TOO_MANY)
         # Read-only mode also blocks consumers, because they change the cluster by joining a group and committing offsets.
-        refusal = self._cluster.why_read_only or self._gateway.why_not()
-        return refusal or ("" if self._gateway.access().bootstrap_servers else tr("The cluster is not running."))
+        return self._cluster.why_read_only or self._gateway.why_not() or self._gateway.why_no_address()
 
     def add(self, specs: Sequence[ProgramSpec], *, start: bool = True) -> None:
         """Add clients and select the first. An existing client with the same name is left unchanged."""

@@ -113,7 +113,8 @@ class CopyDialog(FormDialog):
         # another cluster's registry.
         own_registry = formats.registry if self.is_outgoing else formats.own_registry or formats.registry
         saved = [entry for entry in self._saved() if set(entry.address.split(",")) & set(address.split(","))]
-        if reason := self._context.registry.why_no_commands() if self.is_outgoing else self._context.gateway.why_not():
+        refusal = self._context.registry.why_no_commands() if self.is_outgoing else self._context.gateway.why_not()
+        if reason := refusal or self._context.gateway.why_no_address():
             self.say(reason, "error")
             return
         if self.is_outgoing and (guarded := [entry.name for entry in saved if entry.is_read_only]):

@@ -129,8 +129,8 @@ class SendForm(QWidget):
         if known is None or self._job is not None or not self.is_offered or self._context.gateway.why_not():
             return
         topic, gateway = self.topic, self._context.gateway
-        if not gateway.access().bootstrap_servers:
-            self._context.tell(f"{tr('The cluster is still starting.')}\n{tr('Nothing was written.')}", error=True)
+        if reason := gateway.why_no_address():
+            self._context.tell(f"{reason}\n{tr('Nothing was written.')}", error=True)
             return
         key, value, survey = self.key.text() or None, self.value.text(), survey_of(self._context, topic)
         partition = self._chosen_partition

@@ -49,13 +49,15 @@ def install(context: WindowContext) -> None:
         return why_not_write() if record.is_data and record.key is not None else tr("The record has no key.")
 
     def why_not_export() -> str:
-        return "" if context.cluster.topics else why_no_topics(context.cluster)
+        if not context.cluster.topics:
+            return why_no_topics(context.cluster)
+        return context.gateway.why_no_address() if context.has_cluster else ""
 
     def is_importable(path: Path) -> bool:
         return path.suffix.lower() in _DROPPED_SUFFIXES and path.name != "cluster.json"
 
     def resend_topic(link: Link) -> None:
-        if reason := why_not_write():
+        if reason := why_not_write() or context.gateway.why_no_address():
             context.tell(reason, error=True)
         else:
             dialogs().resend_topic(link.name)

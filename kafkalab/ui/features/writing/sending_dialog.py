@@ -65,7 +65,7 @@ class SendingDialog(RecordsDialog):
             self.sending = None
 
     def submit(self) -> None:
-        refusal = self.context.gateway.why_not()
+        refusal = self.context.gateway.why_not() or self.context.gateway.why_no_address()
         if reason := refusal or ("" if self.topic.currentText() else tr("Choose a topic")):
             self.say(reason, "error")
             return

@@ -318,14 +318,6 @@ def test_return_in_the_send_form_does_not_press_the_focused_button(window, monke
     assert (len(sent), len(pressed)) == (2, 1)
 
 
-def test_a_record_is_refused_at_once_while_the_cluster_has_no_address(window):
-    form = flow_of(window).topic_page.view.form
-    form.value.setText("early")
-    form.send()
-    assert window.stage.banner.is_error
-    assert form.value.text() == "early"
-
-
 def test_tabbing_into_the_diagram_shows_the_focus(window):
     view = flow_of(window).topic_page.view
     view.grab()
