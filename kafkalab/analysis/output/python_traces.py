@@ -184,10 +184,13 @@ class PythonTrace(Trace):
         is_rethrown = self._ends_in_raise and self._last_frame.function == self._handler
         involves_application = bool(first.frames) or is_own_line(self._last_frame, "python")
         is_wrapper = self._link.startswith(_DIRECT_CAUSE) or (is_rethrown and involves_application)
-        if not is_wrapper or second.type in INTERRUPTIONS:
+        # A timeout or Ctrl+C cancels its task. The cancellation has the line that waited, and the second exception has the reason.
+        is_cancelled = first.type.endswith("CancelledError")
+        if second.type in INTERRUPTIONS:
+            return Cause(second.type, second.message, first.frames or second.frames) if is_cancelled else second
+        if not is_wrapper:
             return second
-        # A timeout cancels its task. The cancellation has the line that waited, and the timeout has the reason.
-        named = second if first.type.endswith("CancelledError") else first
+        named = second if is_cancelled else first
         return Cause(named.type, named.message, first.frames or second.frames, first.wrapper or second.as_wrapper_of(named))
 
     def _root(self) -> Cause | None:

@@ -58,6 +58,27 @@ def test_the_json_file_log_of_docker_is_read(trace: str) -> None:
     assert exceptions_in("\n".join(lines)) == exceptions_in(trace)
 
 
+@pytest.mark.parametrize(("before", "line"), [("asyncio.exceptions.CancelledError", 13), ("KeyError: 'CHF'", 18)])
+def test_ctrl_c_is_located_in_the_task_that_it_has_cancelled(before: str, line: int) -> None:
+    text = f"""\
+Traceback (most recent call last):
+  File "/app/billing.py", line 13, in main
+    await charge(order)
+{before}
+
+During handling of the above exception, another exception occurred:
+
+Traceback (most recent call last):
+  File "/app/billing.py", line 18, in <module>
+    asyncio.run(main())
+KeyboardInterrupt"""
+    reader = ExceptionReader()
+    for each in text.split("\n"):
+        reader.feed(OutputLine(0, each))
+    reader.flush()
+    assert reader.interruption.exception.location.line == line
+
+
 def test_containers_are_read_apart() -> None:
     pairs = zip(JAVA.split("\n"), DOTNET.split("\n"), strict=True)
     text = "\n".join(f"billing-1 | {java}\nshipping-1   | {dotnet}" for java, dotnet in pairs)
