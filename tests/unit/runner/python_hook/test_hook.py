@@ -136,6 +136,24 @@ def test_names_the_records_of_exceptions_and_changes_no_output(tmp_path: Path, h
     assert all(each.pid for each in exceptions)
 
 
+@pytest.mark.parametrize(("handler", "is_caught"), [("raise", False), ("traceback.print_exc()", True)])
+def test_knows_an_uncaught_exception_that_follows_a_logged_error(tmp_path: Path, hook: PythonHook, handler: str, is_caught: bool) -> None:
+    program = f"""
+        import logging, traceback
+
+        logging.error("Coordinator request failed")
+        try:
+            1 / 0
+        except ZeroDivisionError:
+            {handler}
+    """
+
+    _, _, stderr = run(write(tmp_path, program), hook)
+    [exception] = exceptions_in(stderr, hook)
+
+    assert exception.is_caught is is_caught
+
+
 @pytest.mark.parametrize("method", ["spawn"] if sys.platform == "win32" else ["spawn", "fork"])
 def test_works_in_child_processes_without_a_warning(tmp_path: Path, hook: PythonHook, method: str) -> None:
     program = f"""
