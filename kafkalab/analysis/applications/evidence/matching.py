@@ -172,10 +172,17 @@ def _by_field(exception: PrintedException, fetched: Sequence[Contents], known: S
     names = set(map(_plain_name, wanted.names))
     paths = sorted({path for record in known for path in record.paths if _plain_name(path[-1]) in names})
     lacking = [path for path in paths if any(record.lacks(path, counts_null=wanted.counts_null) for record in fetched)]
-    if lacking:
-        records = _select(fetched, lambda record: any(record.lacks(path, counts_null=wanted.counts_null) for path in lacking))
-        path = lacking[0]
-        yield Match("missing-field", records, wanted.is_conclusive, path[-1], path[-1] if len(path) > 1 else "")
+    suspects = [record for record in fetched if any(record.lacks(path, counts_null=wanted.counts_null) for path in lacking)]
+    if not suspects:
+        return
+    records = tuple(record.position for record in suspects)
+    # The explanation describes the first suspect.
+    *parents, name = next(path for path in lacking if suspects[0].lacks(path, counts_null=wanted.counts_null))
+    if parents:
+        yield Match("missing-field", records, wanted.is_conclusive, name, name)
+    else:
+        null_part = next((part for part in suspects[0].null_parts if part.kind == name), None)
+        yield Match("missing-field", records, wanted.is_conclusive, name, null_part=null_part)
 
 
 def _plain_name(name: str) -> str:

@@ -4,9 +4,10 @@ import pytest
 
 from kafkalab.analysis.applications.evidence.contents import contents_of
 from kafkalab.analysis.applications.evidence.matching import find_match
-from kafkalab.analysis.applications.links import Link
+from kafkalab.analysis.applications.links import Link, RecordPart
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
+from tests.unit.analysis.applications.evidence.test_matching import match, order
 
 USUAL = Record(0, 0, b"k", b"v", (("tenant", b"a"),))
 ODD = {
@@ -40,3 +41,19 @@ def test_a_null_part_needs_a_null_error_in_code_that_mentions_it(function):
 def test_a_null_part_that_may_be_usual_is_not_named(function):
     assert link(function, ODD[function]).match is None
     assert link(function, USUAL, ODD[function], ODD[function]).match is None
+
+
+def test_a_tombstone_is_not_called_a_missing_field():
+    found = match("AttributeError: 'NoneType' object has no attribute 'decode'", [order(), None], "message.value().decode()")
+    assert found.null_part == RecordPart("value")
+
+
+def test_a_field_named_value_is_not_called_a_tombstone():
+    found = match("TypeError: 'NoneType' object is not iterable", [order(value=[1]), order(value=None)], 'sum(order["value"])')
+    assert found.null_part is None
+
+
+def test_the_named_field_is_one_that_the_first_suspect_lacks():
+    values = [order(net=1, tax=1), order(net=1, tax=None), order(net=None, tax=1)]
+    found = match("TypeError: unsupported operand type(s) for +: 'int' and 'NoneType'", values, "order.net + order.tax")
+    assert found.quote == "tax"
