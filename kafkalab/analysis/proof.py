@@ -45,8 +45,8 @@ def named_record(evidence: ExceptionSummary | StackSample) -> RecordPosition | N
     return evidence.record or next(iter(evidence.matching), None)
 
 
-def how_to_prove(*, may_be_python: bool) -> str:
-    if may_be_python:
+def how_to_prove(*, may_be_python: bool, has_python_hook: bool) -> str:
+    if may_be_python and not has_python_hook:
         return translatable("To be sure which record it is, step through the records, or run Python with --stacks.")
     return translatable("To be sure which record it is, step through the records, or log its position with the error.")
 

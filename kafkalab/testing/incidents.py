@@ -40,7 +40,9 @@ def incident_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> Inc
     if isinstance(evidence, StackSample):
         details = [_stack_line(evidence), fate]
     else:
-        advice = how_to_prove(may_be_python=evidence.latest.language == "python") if records and record is None else ""
+        has_hook = any(instance.has_python_hook for instance in summary.present_instances)
+        is_open = records and record is None
+        advice = how_to_prove(may_be_python=evidence.latest.language == "python", has_python_hook=has_hook) if is_open else ""
         details = [*_exception_lines(evidence), " ".join(filter(None, (_clue(evidence), fate))), advice]
     return Incident(heading, tuple(filter(None, details)), merged)
 

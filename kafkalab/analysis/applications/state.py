@@ -217,6 +217,7 @@ class Instance:
     log_run_ids: tuple[str, ...] = ()
     command: Command | None = None
     is_audited: bool = False
+    has_python_hook: bool = False
     runs_tests: bool = False
     """Whether its exit status is that of a test command."""
     script: str = ""

@@ -220,6 +220,7 @@ def _instance(instance: Instance) -> InstanceSummary:
         run_id=instance.run_id,
         was_stopped=instance.was_stopped,
         has_connected=instance.has_connected,
+        has_python_hook=instance.has_python_hook,
     )
 
 

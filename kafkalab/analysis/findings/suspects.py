@@ -166,7 +166,8 @@ class RecordDiagnosis(OutcomeDiagnosis):
         )
         if (finding := self.findings.get((client, subject))) is not None and finding.last_ms == self.cluster.now_ms:
             is_open = finding.is_about_record and not culprit.is_proven and advice is HANDLE_ANY_RECORD
-            proof_advice = how_to_prove(may_be_python=self.cluster.libraries.may_be_python(client))
+            has_hook = suspect.progress.client.instance.has_python_hook
+            proof_advice = how_to_prove(may_be_python=self.cluster.libraries.may_be_python(client), has_python_hook=has_hook)
             full_advice = joined((finding.advice, proof_advice), " ") if is_open else finding.advice
             self.findings[client, subject] = replace(finding, is_record_proven=culprit.is_proven, advice=full_advice)
 

@@ -170,6 +170,8 @@ class InstanceSummary(NamedTuple):
     """Whether the user has stopped it through KafkaLab. Its exit status then says nothing about it."""
     has_connected: bool = True
     """False for a program that is known only because KafkaLab started it."""
+    has_python_hook: bool = False
+    """Whether it was started with ``--stacks``."""
 
     @property
     def is_running(self) -> bool:

@@ -124,6 +124,7 @@ class TrackedRun:
                 instance.script = _python_script(self.run.command) if instance.pid == self.run.pid else ""
             instance.run_id = self.run.id
             instance.is_audited = self.run.origin == "audit"
+            instance.has_python_hook = self.run.has_python_hook
             if self.is_one_application and instance.command is None:
                 instance.command = Command(subcommand_of(self.run.command))
                 application.is_changed = True

@@ -77,7 +77,7 @@ class ExceptionInOutput(OutcomeDiagnosis):
         if exception.may_be_cause and exception.is_record_proven:
             advice = _FIX_OR_SKIP
         elif exception.may_be_cause and exception.matching:
-            advice = how_to_prove(may_be_python=exception.latest.language == "python")
+            advice = how_to_prove(may_be_python=exception.latest.language == "python", has_python_hook=application.latest.has_python_hook)
         elif is_missing_flush(exception.latest):
             advice = _FLUSH
         topic = "" if record is None else record.topic

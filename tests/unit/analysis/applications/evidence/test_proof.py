@@ -243,3 +243,11 @@ def test_a_test_command(command):
 @pytest.mark.parametrize("command", ["mvn test spring-boot:run", "python app.py test", "node app.js test", "go run main.go test"])
 def test_a_command_that_starts_a_program(command):
     assert not is_test_command(command.split())
+
+
+@pytest.mark.parametrize("has_python_hook", [False, True])
+def test_the_hook_is_advised_only_if_it_is_off(working, program, has_python_hook):
+    program.change(has_python_hook=has_python_hook)
+    crash(program, [WITH_EMAIL, GOOD, WITH_EMAIL], [], NO_EMAIL)
+    advice = [finding.advice for finding in working.findings.values()]
+    assert ("--stacks" in " ".join([summary_text(working), *advice])) is not has_python_hook
