@@ -199,6 +199,10 @@
       <source>{count} printed: {type}</source>
       <translation>{count}회 출력: {type}</translation>
     </message>
+    <message>
+      <source>{type} and others</source>
+      <translation>{type} 등</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/analysis/applications/failures.py</name>

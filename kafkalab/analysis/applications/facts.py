@@ -117,4 +117,5 @@ def _errors(summary: ApplicationSummary) -> str:
     if not errors.is_output_complete:
         count = translatable("at least {count}").format(count=count)
     text = translatable("{count} in the last minute: {type}") if errors.last_minute else translatable("{count} printed: {type}")
-    return text.format(count=count, type=errors.latest_type)
+    types = translatable("{type} and others").format(type=errors.latest_type) if errors.has_other_types else errors.latest_type
+    return text.format(count=count, type=types)

@@ -58,6 +58,8 @@ class PrintedErrors:
     total: int = 0
     latest_type: str = ""
     latest_ms: float = -math.inf
+    other_type_ms: float = -math.inf
+    """When it last printed a type other than ``latest_type``."""
     mentions: dict[RecordPosition, Mentions] = field(default_factory=dict)
     """The most recently named position comes last."""
     discards: list[Discard] = field(default_factory=list)
@@ -67,6 +69,8 @@ class PrintedErrors:
     def add(self, event: ExceptionPrinted) -> None:
         exception = event.exception
         self.total += event.repeats
+        if exception.short_type != self.latest_type:
+            self.other_type_ms = self.latest_ms
         self.latest_type = exception.short_type
         self.latest_ms = event.at_ms
         number = int(event.at_ms // 1000)
@@ -81,6 +85,10 @@ class PrintedErrors:
     def recent(self, now_ms: float) -> int:
         """Return the number in the last minute."""
         return sum(second.count for second in self._since(now_ms - RECENT_MS))
+
+    def has_other_than(self, short_type: str, since_ms: float) -> bool:
+        other_ms = self.other_type_ms if short_type == self.latest_type else self.latest_ms
+        return other_ms > since_ms
 
     def _since(self, since_ms: float) -> list[_Second]:
         return [second for second in self._seconds if second.number * 1000 >= since_ms]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Final, get_args
@@ -10,6 +11,7 @@ from kafkalab.analysis.applications.evidence.relevance import exceptions_of, sta
 from kafkalab.analysis.applications.failures import dead_letter_topics
 from kafkalab.analysis.applications.identities import known_by
 from kafkalab.analysis.applications.lag import is_lag_complete
+from kafkalab.analysis.applications.printed import RECENT_MS
 from kafkalab.analysis.applications.state import Application, Instance, Progress, Reading, TrackedClient, Verdict, Writing
 from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.tool_names import is_tool_name
@@ -102,10 +104,14 @@ def _errors(application: Application, view: LevelView, now_ms: float) -> ErrorCo
     # The processes of a command share its streams, and one that has ended may have printed the most.
     runs = {instance.run_id: view.get(RunKey(instance.run_id)) for instance in present}
     printed = [each.printed for each in application.instances if each in present or _is_of_start(each, runs.get(each.run_id))]
+    last_minute = sum(each.recent(now_ms) for each in printed) if application.is_alive else 0
+    latest_type = max(printed, key=lambda each: each.latest_ms).latest_type
+    since_ms = now_ms - RECENT_MS if last_minute else -math.inf
     return ErrorCounts(
         total=sum(each.total for each in printed),
-        last_minute=sum(each.recent(now_ms) for each in printed) if application.is_alive else 0,
-        latest_type=max(printed, key=lambda each: each.latest_ms).latest_type,
+        last_minute=last_minute,
+        latest_type=latest_type,
+        has_other_types=any(each.has_other_than(latest_type, since_ms) for each in printed),
         is_output_complete=not any(unread) and not any(_has_uncounted_output(instance, view) for instance in present),
     )
 

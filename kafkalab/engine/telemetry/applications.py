@@ -187,6 +187,8 @@ class ErrorCounts(NamedTuple):
     latest_type: str = ""
     is_output_complete: bool = True
     """False if a stream or a process is not read, or if a flood was too fast, so that the counts are lower bounds."""
+    has_other_types: bool = False
+    """Whether ``last_minute``, or ``total`` if that is 0, includes types other than ``latest_type``."""
 
 
 class Facts(NamedTuple):

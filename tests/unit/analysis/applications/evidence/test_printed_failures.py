@@ -60,6 +60,25 @@ def test_a_program_that_logs_bad_records_and_moves_on_gets_only_the_count(workin
     assert {finding.severity for finding in working.findings.values()} <= {"hint"}
 
 
+@pytest.mark.parametrize(("earlier", "seconds", "is_mixed"), [(CHF, 2, False), (REFUSED, 2, True), (REFUSED, 70, False)])
+def test_a_count_says_whether_it_includes_other_types(working, program, earlier, seconds, is_mixed):
+    program.print(earlier)
+    working.work(seconds)
+    program.print(CHF)
+    program.print(CHF)
+    working.work(2)
+    assert working.summary.errors.has_other_types is is_mixed
+
+
+def test_a_count_of_several_types_names_the_latest(working, program, snapshot):
+    program.print(REFUSED)
+    program.print(CHF)
+    working.work(2)
+    running = working.summary.facts.errors
+    program.end(0)
+    assert [running, working.summary.facts.errors] == snapshot
+
+
 def test_discarded_records_are_a_loss(working, program, orders):
     program.print(CHF._replace(discarded=(OffsetRange("orders", 0, 4, 9),)))
     working.work(2)
