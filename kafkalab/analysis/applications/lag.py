@@ -26,16 +26,21 @@ def partition_lag(readable: range, offset: int, count: Callable[[int, int], int]
     return Lag(uncommitted, unfetched, readable.stop)
 
 
-def is_lag_complete(application: Application, verdict: Verdict) -> bool:
-    """Whether an application's lag covers all the records that it may still have to process."""
+def is_lag_complete(application: Application, verdict: Verdict, *, may_have_failed: bool) -> bool:
+    """Whether an application's lag covers all the records that it may still have to process.
+
+    :param may_have_failed: whether an exception may have ended its work. A child process or a thread has no exit status that shows it.
+    """
     partitions = ((reading, progress) for reading in application.open_readings for progress in reading.partitions.values())
-    return application.is_lag_known and not any(_leaves_records_out(application, *each, verdict) for each in partitions)
+    is_incomplete = any(_leaves_records_out(application, *each, verdict, may_have_failed=may_have_failed) for each in partitions)
+    return application.is_lag_known and not is_incomplete
 
 
-def _leaves_records_out(application: Application, reading: Reading, progress: Progress, verdict: Verdict) -> bool:
+def _leaves_records_out(application: Application, reading: Reading, progress: Progress, verdict: Verdict, *, may_have_failed: bool) -> bool:
     instance = progress.client.instance
     is_input = progress.usage.role is not Role.OWN_STATE and not reading.is_shared and not reading.is_ambiguous
-    if is_input and progress.has_failed_before_commit and instance is application.latest:
+    has_failed = instance is application.latest and (instance.has_failed or may_have_failed)
+    if is_input and has_failed and progress.is_before_first_commit:
         return progress.lag is None or not progress.lag.uncommitted
     if progress.lag is None or not progress.usage.role.has_lag:
         return False

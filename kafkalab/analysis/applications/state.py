@@ -479,9 +479,13 @@ class Progress:
         return "committed" not in instance.milestones and instance.written_ms < self.received.start.at_ms
 
     @property
+    def is_before_first_commit(self) -> bool:
+        """Whether the reader has received records, and no commit shows how many of them it has processed."""
+        return self.committed is None and self.received is not None
+
+    @property
     def has_failed_before_commit(self) -> bool:
-        """Whether the reader has received records and failed, and no commit shows how many of them it has processed."""
-        return self.committed is None and self.received is not None and self.client.instance.has_failed
+        return self.is_before_first_commit and self.client.instance.has_failed
 
     def is_fetched(self, now_ms: float) -> bool:
         """Whether the reader still asks for this partition."""

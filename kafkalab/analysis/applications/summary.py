@@ -60,7 +60,7 @@ def summarize(
         status=verdict.status,
         status_reason=without_guesses(verdict.reason) if is_explained else verdict.reason,
         is_certain=verdict.is_certain,
-        is_lag_known=is_lag_complete(application, verdict),
+        is_lag_known=is_lag_complete(application, verdict, may_have_failed=is_explained),
         has_abandoned_group=_has_abandoned_group(application),
         has_ended_before_work=ended is not None and not _has_begun_work(ended),
         was_service=ended is not None and ended.last_ms - ended.started_ms >= STEADY_MS_MIN,
