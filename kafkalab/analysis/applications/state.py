@@ -214,6 +214,8 @@ class Instance:
     ran_out_of_memory: bool = False
     printed: PrintedErrors = field(default_factory=PrintedErrors)
     run_id: str = ""
+    parent_id: str = ""
+    """See :attr:`InstanceSummary.parent_id`."""
     log_run_ids: tuple[str, ...] = ()
     command: Command | None = None
     is_audited: bool = False
@@ -848,9 +850,11 @@ class Application:
         return self.streams.get(group) or entry(self.streams, group, lambda: StreamsEvidence(group), SESSIONS_MAX)
 
     def separate_runs(self) -> int:
-        """Count how often the application has started while none of its instances was running."""
+        """Count how often the application has started while none of its instances was running. A child belongs to its parent's run."""
+        ids = {instance.id for instance in self.instances}
+        starts = [instance for instance in self.instances if instance.parent_id not in ids]
         count, until_ms = self.forgotten_runs, -math.inf
-        for instance in sorted(self.instances, key=lambda instance: instance.started_ms):
+        for instance in sorted(starts, key=lambda instance: instance.started_ms):
             count += instance.started_ms >= until_ms
             until_ms = max(until_ms, math.inf if instance.ended_ms is None else instance.ended_ms)
         return count

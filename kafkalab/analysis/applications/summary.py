@@ -227,6 +227,7 @@ def _instance(instance: Instance) -> InstanceSummary:
         was_stopped=instance.was_stopped,
         has_connected=instance.has_connected,
         has_python_hook=instance.has_python_hook,
+        parent_id=instance.parent_id,
     )
 
 

@@ -172,6 +172,8 @@ class InstanceSummary(NamedTuple):
     """False for a program that is known only because KafkaLab started it."""
     has_python_hook: bool = False
     """Whether it was started with ``--stacks``."""
+    parent_id: str = ""
+    """The process that its command started, if that is another instance of the same application."""
 
     @property
     def is_running(self) -> bool:
@@ -296,9 +298,13 @@ class ApplicationSummary(ByFields):
 
     @property
     def present_instances(self) -> tuple[InstanceSummary, ...]:
-        """The running instances, or else the one that was started last."""
+        """The running instances, or else the one that was started last, together with its parent and that one's children."""
         running = tuple(instance for instance in self.instances if instance.is_running)
-        return running or tuple(sorted(self.instances, key=lambda instance: instance.started_ms)[-1:])
+        if running or not self.instances:
+            return running
+        last = sorted(self.instances, key=lambda instance: instance.started_ms)[-1]
+        parent_id = last.parent_id or last.id
+        return tuple(each for each in self.instances if each is last or each.id == last.parent_id or each.parent_id == parent_id)
 
     @property
     def has_connected(self) -> bool:

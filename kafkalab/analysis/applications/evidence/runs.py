@@ -76,6 +76,7 @@ class TrackedRun:
         self.instances = self._instances_in(known)
         for instance in self.instances:
             self._claim(instance)
+        self._note_children()
         main = self.main
         if main is not self.stand_in:
             self.withdraw_stand_in(known)
@@ -139,6 +140,14 @@ class TrackedRun:
         if self.run.id not in application.run_ids:
             application.run_ids = (*application.run_ids, self.run.id)[-RUN_IDS_MAX:]
             application.is_changed = True
+
+    def _note_children(self) -> None:
+        parent = next((each for each in self.instances if each.pid is not None and each.pid == self.run.pid), None)
+        if parent is None:
+            return
+        for instance in self.instances:
+            is_child = instance.pid != parent.pid and instance.application is parent.application
+            instance.parent_id = parent.id if is_child else ""
 
     def _needs_stand_in(self, has_unclaimed_error: bool) -> bool:
         run = self.run
