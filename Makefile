@@ -92,7 +92,7 @@ newest:
 # For all systems and Python versions, including the packages that build KafkaLab itself.
 constraints: $(STAMPS)/venv
 	$(BIN)/python -m pip install --quiet --disable-pip-version-check uv
-	printf 'hatchling<2\neditables\n' | $(BIN)/python -m uv pip compile --quiet --upgrade --universal --python-version 3.11 --all-extras \
+	printf 'hatchling<2\neditables\n' | $(BIN)/python -m uv pip compile --quiet --upgrade --universal --python-version 3.14 --all-extras \
 		--no-annotate --custom-compile-command 'make constraints' --output-file $(CONSTRAINTS) pyproject.toml -
 
 snapshots: $(STAMPS)/dev

@@ -32,7 +32,7 @@ class OwnCommand(TyperCommand):
         try:
             return super().parse_args(ctx, args)
         except Exception as error:
-            # The errors' classes are in a different package in each Typer version.
+            # Typer keeps the class in a private package.
             if type(error).__name__ == "NoSuchOption":
                 self._explain_option(ctx, typed, vars(error)["option_name"])
             raise

@@ -60,7 +60,7 @@ def placeholder(parameter: Any) -> str:
     """Return the word that stands for a parameter's value."""
     if parameter.metavar:
         return str(parameter.metavar)
-    return "N" if parameter.type.name.startswith(("int", "float")) else str(parameter.name.upper())
+    return "N" if parameter.type_descriptor.item_type in (int, float) else str(parameter.name.upper())
 
 
 def starts_cluster(command: Any) -> bool:

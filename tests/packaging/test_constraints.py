@@ -22,7 +22,7 @@ def test_each_line_is_an_exact_version():
     assert [pin for pin in PINS if [specifier.operator for specifier in pin.specifier] != ["=="]] == []
 
 
-@pytest.mark.parametrize("python", ["3.11", "3.15"])
+@pytest.mark.parametrize("python", ["3.14", "3.15"])
 @pytest.mark.parametrize("system", ["linux", "darwin", "win32"])
 def test_each_requirement_has_a_pin_that_it_allows(system, python):
     environment = {"sys_platform": system, "platform_machine": "x86_64", "python_version": python, "python_full_version": f"{python}.0"}

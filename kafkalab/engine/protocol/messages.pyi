@@ -659,10 +659,10 @@ class WriteTxnMarkersResponse:
         partition_index: int; error_code: int
         class Body(TypedDict, total=False): partition_index: int; error_code: int
 class TxnOffsetCommitRequest:
-    transactional_id: str; group_id: str; producer_id: int; producer_epoch: int; generation_id: int; member_id: str
+    transactional_id: str; group_id: str; producer_id: int; producer_epoch: int; generation_id_or_member_epoch: int; member_id: str
     group_instance_id: str | None; topics: tuple[TxnOffsetCommitRequest.Topic, ...]
     class Body(TypedDict, total=False):
-        transactional_id: str; group_id: str; producer_id: int; producer_epoch: int; generation_id: int; member_id: str
+        transactional_id: str; group_id: str; producer_id: int; producer_epoch: int; generation_id_or_member_epoch: int; member_id: str
         group_instance_id: str | None; topics: Sequence[TxnOffsetCommitRequest.Topic.Body]
     class Topic:
         topic_id: UUID | None; partitions: tuple[TxnOffsetCommitRequest.Partition, ...]; name: str
@@ -1880,6 +1880,7 @@ class StreamsGroupHeartbeatResponse:
     standby_tasks: tuple[StreamsGroupHeartbeatResponse.StandbyTask, ...] | None
     warmup_tasks: tuple[StreamsGroupHeartbeatResponse.WarmupTask, ...] | None; topology_description_required: bool
     endpoint_information_epoch: int; partitions_by_user_endpoint: tuple[StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint, ...] | None
+    acceptable_recovery_lag_legacy: int
     class Body(TypedDict, total=False):
         throttle_time: int; error_code: int; error_message: str | None; member_id: str; member_epoch: int; heartbeat_interval: int
         task_offset_interval: int; acceptable_recovery_lag: int; status: Sequence[StreamsGroupHeartbeatResponse.Status.Body] | None
@@ -1888,6 +1889,7 @@ class StreamsGroupHeartbeatResponse:
         warmup_tasks: Sequence[StreamsGroupHeartbeatResponse.WarmupTask.Body] | None; topology_description_required: bool
         endpoint_information_epoch: int
         partitions_by_user_endpoint: Sequence[StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint.Body] | None
+        acceptable_recovery_lag_legacy: int
     class Status:
         status_code: int; status_detail: str
         class Body(TypedDict, total=False): status_code: int; status_detail: str

@@ -8,7 +8,6 @@ reject a batch, so this module limits memory use instead. Data below a size limi
 from __future__ import annotations
 
 import struct
-import sys
 import zlib
 from collections.abc import Callable, Iterable, Iterator
 from enum import IntEnum
@@ -115,9 +114,11 @@ def _compressed_parts(codec: int, pieces: Iterable[bytes | memoryview], level: i
         yield _LZ4_END_MARK
     else:
         assert codec == Codec.ZSTD, f"{codec} is not a codec"
-        zstd = _streaming_zstd().ZstdCompressor(_ZSTD_LEVEL if level is None else level)
-        yield from map(zstd.compress, pieces)
-        yield zstd.flush()
+        from compression import zstd  # Python can be built without it, and only unusually large batches need it.
+
+        compressor = zstd.ZstdCompressor(_ZSTD_LEVEL if level is None else level)
+        yield from map(compressor.compress, pieces)
+        yield compressor.flush()
 
 
 def decompress(codec: int, data: bytes | memoryview, *, bytes_max: int | None = None) -> bytes:
@@ -345,19 +346,9 @@ def _lz4_pieces(data: memoryview) -> Iterator[bytes]:
         raise _CorruptBlock("unexpected bytes after the frame")
 
 
-def _streaming_zstd() -> Any:
-    """Import and return Python's zstd module (added in 3.14) or its backport. It is imported lazily because only unusually large batches
-    need it.
-    """
-    if sys.version_info >= (3, 14):
-        from compression import zstd
-    else:
-        from backports import zstd
-    return zstd
-
-
 def _zstd_pieces(rest: bytes) -> Iterator[bytes]:
-    zstd = _streaming_zstd()
+    from compression import zstd
+
     while rest:
         # The decompressor also needs memory for the zstd window. The window is usually 2 MiB and, as in Kafka, is limited to 128 MiB.
         frame = zstd.ZstdDecompressor(options={zstd.DecompressionParameter.window_log_max: _ZSTD_WINDOW_LOG_MAX})

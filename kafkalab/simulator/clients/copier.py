@@ -159,7 +159,7 @@ class SimCopier(SimTransactor):
             "group_id": self.group,
             "producer_id": self._producer[0],
             "producer_epoch": self._producer[1],
-            "generation_id": -1,
+            "generation_id_or_member_epoch": -1,
             "member_id": "",
             "group_instance_id": None,
             "topics": topics,

@@ -112,7 +112,7 @@ def commit_offset(name: str, producer_id: int, epoch: int, offset: int, *, group
         "group_id": group,
         "producer_id": producer_id,
         "producer_epoch": epoch,
-        "generation_id": -1,
+        "generation_id_or_member_epoch": -1,
         "member_id": "",
         "group_instance_id": None,
         "topics": [{"name": "a", "partitions": [row]}, {"name": "nothing", "partitions": [row]}],
@@ -197,7 +197,13 @@ def test_offsets(nodes: Nodes, version: int) -> None:
             commit_offset(name, own, 0, 6, group="", version=version),
         ],
     )
-    compare(nodes, [commit_offset("stranger", own + 500, 0, 5, **at), commit_offset(name, own, 0, 6, generation_id=3, member_id="m", **at)])
+    compare(
+        nodes,
+        [
+            commit_offset("stranger", own + 500, 0, 5, **at),
+            commit_offset(name, own, 0, 6, generation_id_or_member_epoch=3, member_id="m", **at),
+        ],
+    )
     fetches = [offset_of(group, is_stable=is_stable, all_topics=all_topics) for is_stable in (False, True) for all_topics in (False, True)]
     compare(nodes, fetches)
     compare(nodes, [end(name, own, 0, is_commit=True, version=5 if version == 5 else 4), describe(name), *fetches])

@@ -130,11 +130,11 @@ def test_offsets_are_committed_by_topic_id(node: Node) -> None:
 def test_version_6_tells_a_missing_group_from_a_stale_member(node: Node, version: int, no_group: Errors, stale: Errors) -> None:
     name = f"members-{version}"
     transaction = Transaction(node, name)
-    assert transaction.add_one(version, member_id="m", generation_id=1) == no_group
+    assert transaction.add_one(version, member_id="m", generation_id_or_member_epoch=1) == no_group
     epoch = join(node, name)
-    errors = [transaction.add_one(version, member_id="m", generation_id=epoch + ahead) for ahead in (-1, 0, 1)]
+    errors = [transaction.add_one(version, member_id="m", generation_id_or_member_epoch=epoch + ahead) for ahead in (-1, 0, 1)]
     assert errors == [stale, Errors.NONE, stale]
-    assert transaction.add_one(version, member_id="other", generation_id=epoch) == Errors.UNKNOWN_MEMBER_ID
+    assert transaction.add_one(version, member_id="other", generation_id_or_member_epoch=epoch) == Errors.UNKNOWN_MEMBER_ID
     node.ask(end(*transaction.producer, is_commit=False))
     leave(node, name)
 

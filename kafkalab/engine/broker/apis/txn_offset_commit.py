@@ -95,7 +95,7 @@ def handle(services: BrokerServices, ctx: RequestContext[TxnOffsetCommitResponse
         group_id=request.group_id,
         member_id=request.member_id if has_member else "",
         group_instance_id=request.group_instance_id if has_member else None,
-        generation=request.generation_id if has_member else -1,
+        generation=request.generation_id_or_member_epoch if has_member else -1,
         retention_ms=-1,
         partitions=partitions,
         version=version,

@@ -19,15 +19,14 @@ from kafkalab.version import __version__
 
 TOOLS_IMAGE: Final = f"kafkalab-relay:{__version__}"
 REQUIREMENTS: Final = (
-    "kio>=0.6.5,<0.7",
+    "kio>=0.7.1,<0.8",
     "crc32c>=2.4,<3",
     "cramjam>=2.14,<3",
     "google-re2>=1.1,<2",
-    "backports.zstd>=1.0,<2; python_version < '3.14'",
     "xxhash>=3.2,<5",
     "msgspec>=0.19,<1",
     "jmespath>=1.0,<2",
-    "typer>=0.16,<0.29",
+    "typer>=0.37.1,<0.38",
     "rich>=13.0,<16",
     "platformdirs>=3.10,<5",
     "psutil>=5.9.4,<8",

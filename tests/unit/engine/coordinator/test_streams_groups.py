@@ -60,12 +60,12 @@ def level(lab: Lab) -> Any:
 
 
 def commit(thread: StreamThread, epoch: int, topic: str, partition: int, api_key: Any = ApiKey.OFFSET_COMMIT) -> Errors:
-    body: dict[str, Any] = {"group_id": "g", "member_id": thread.name}
+    body: dict[str, Any] = {"group_id": "g", "member_id": thread.name, "generation_id_or_member_epoch": epoch}
     body |= {"topics": [{"name": topic, "partitions": [{"partition_index": partition, "committed_offset": 7}]}]}
     if api_key is ApiKey.OFFSET_COMMIT:
-        answer = thread.ask(api_key, 9, {**body, "generation_id_or_member_epoch": epoch})
+        answer = thread.ask(api_key, 9, body)
     else:
-        answer = thread.ask(api_key, 4, {**body, "generation_id": epoch, "transactional_id": "t", "producer_id": 1})
+        answer = thread.ask(api_key, 4, {**body, "transactional_id": "t", "producer_id": 1})
     return Errors(answer.topics[0].partitions[0].error_code)
 
 
@@ -331,6 +331,14 @@ def test_settings_of_the_group_and_of_the_broker() -> None:
     lab.configure_group("g", {"streams.num.standby.replicas": "1", "streams.heartbeat.interval.ms": "6000"})
     settle(lab, first, second)
     assert (first.beat().heartbeat_interval, len(first.assigned.standby | second.assigned.standby)) == (6_000, 4)
+
+
+def test_a_recovery_lag_beyond_32_bits_reaches_both_versions() -> None:
+    lab = ready_lab(group_streams_acceptable_recovery_lag=str(2**40))
+    (thread,) = joined(lab, "a")
+    assert thread.beat().acceptable_recovery_lag == 2**40
+    thread.version = 0
+    assert thread.beat().acceptable_recovery_lag_legacy == 2**31 - 1
 
 
 def test_the_settings_of_kafka_4_4() -> None:

@@ -25,7 +25,7 @@ def add(lab: Lab, offsets: dict[tuple[str, int], int], *, producer_id: int = 7, 
         "group_id": group,
         "producer_id": producer_id,
         "producer_epoch": 0,
-        "generation_id": -1,
+        "generation_id_or_member_epoch": -1,
         "member_id": "",
         "group_instance_id": None,
         "topics": [{"name": name, "partitions": rows} for name, rows in topics.items()],
@@ -184,9 +184,9 @@ def test_offsets_are_not_committed_without_transaction_verification(error: Error
 def test_only_current_members_may_commit() -> None:
     lab = Lab()
     (member, _), generation = lab.stable_group()
-    assert errors(add(lab, {FIRST: 5}, generation_id=generation, member_id=member)) == [Errors.NONE]
-    assert errors(add(lab, {FIRST: 5}, generation_id=generation - 1, member_id=member)) == [Errors.ILLEGAL_GENERATION]
-    assert errors(add(lab, {FIRST: 5}, generation_id=generation, member_id="other")) == [Errors.UNKNOWN_MEMBER_ID]
+    assert errors(add(lab, {FIRST: 5}, generation_id_or_member_epoch=generation, member_id=member)) == [Errors.NONE]
+    assert errors(add(lab, {FIRST: 5}, generation_id_or_member_epoch=generation - 1, member_id=member)) == [Errors.ILLEGAL_GENERATION]
+    assert errors(add(lab, {FIRST: 5}, generation_id_or_member_epoch=generation, member_id="other")) == [Errors.UNKNOWN_MEMBER_ID]
     assert errors(add(lab, {FIRST: 5}, group="")) == [Errors.INVALID_GROUP_ID]
 
 

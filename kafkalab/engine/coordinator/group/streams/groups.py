@@ -53,6 +53,8 @@ TAGS_STATUS_FROM: Final = 1
 """The first heartbeat version that can report missing client tags. Older clients are not sent this status, because they fail on status
 codes that they do not recognize.
 """
+_LEGACY_RECOVERY_LAG_MAX: Final = 2**31 - 1
+"""Version 0 of the heartbeat has only 32 bits for the setting."""
 UNCHANGED: Final[StreamsGroupHeartbeatResponse.Body] = {
     "active_tasks": None,
     "standby_tasks": None,
@@ -173,13 +175,15 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             )
             statuses.append(StreamsStatus(StreamsStatusCode.MISSING_CLIENT_TAGS, detail))
         knows_endpoints = request.endpoint_information_epoch == group.endpoints_epoch
+        recovery_lag = self._setting(group.group_id, GroupSetting.STREAMS_RECOVERY_LAG)
         return {
             "error_code": Errors.NONE,
             "member_id": member.member_id,
             "member_epoch": member.epoch,
             "heartbeat_interval": self._setting(group.group_id, GroupSetting.STREAMS_HEARTBEAT_INTERVAL),
             "task_offset_interval": self._setting(group.group_id, GroupSetting.STREAMS_TASK_OFFSET_INTERVAL),
-            "acceptable_recovery_lag": self._setting(group.group_id, GroupSetting.STREAMS_RECOVERY_LAG),
+            "acceptable_recovery_lag": recovery_lag,
+            "acceptable_recovery_lag_legacy": min(recovery_lag, _LEGACY_RECOVERY_LAG_MAX),
             "status": [{"status_code": code, "status_detail": detail} for code, detail in statuses],
             # Also ask each joining member for a topology description. A new application instance may use different processors even if its
             # topics are unchanged.
